@@ -9,6 +9,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 JAVA_BASE = [ROOT / "src/models/required", ROOT / "src/models/faster", ROOT / "proofs-tests/java/library"]  # they patch it
 HELPER = ROOT / "src/jvm/helper"
+LIBRARY = ROOT / "src/programs/library"  # its classes use Any, which is in no folder of its package
 # The tests' own programs, with javac's options for each. All other Java in proofs-tests is input or stored output.
 TEST_PROGRAMS: dict[Path, tuple[str, ...]] = {
     ROOT / "proofs-tests/java/input_classes": (),
@@ -53,8 +54,8 @@ def models(files: Sequence[Path]) -> Program:
 
 
 def programs(files: Sequence[Path]) -> list[Program]:
-    joined = [models(files), helper(java_release())]
-    others = {file.parent for file in files if not file.is_relative_to(HELPER)} - set(joined[0].folders)
+    joined = [models(files), helper(java_release()), Program((LIBRARY,), (f"{LIBRARY}/Any.java",))]
+    others = {file.parent for file in files if not file.is_relative_to(HELPER)} - {LIBRARY, *joined[0].folders}
     return joined + [Program((folder,), TEST_PROGRAMS.get(folder, ())) for folder in sorted(others)]
 
 
