@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The search of the states that calls build (docs/linked.md).
 #include <string>
+#include <vector>
 
 #include "../../cli/reading/folder.hpp"
 #include "java/java_tests.hpp"
@@ -37,7 +38,7 @@ TEST_P(BuiltStates, DecideTheMethod) {
   EXPECT_TRUE(ends(run, c.exit_code, c.words));
 }
 
-const Case kGuards[] = {
+const std::vector<Case> kGuards = {
     {"Agenda", "hasThird", 10, ".cancel()"},
     {"Buckets", "any", 10, ".remove("},
     {"Crumbs", "third", 10, R"(.enter(\"..\"))"},
@@ -78,7 +79,7 @@ TEST_P(OneMoreMember, DecidesWhetherAStackCloses) {
 }
 
 // clang-format off
-const Case kMembers[] = {
+const std::vector<Case> kMembers = {
     {"PackageMethod", "void drop() { top = null; }", 10, "s.drop()"},
     {"StaticMethod", "static void drop(S<?> s) { s.top = null; }", 10, "S.drop(s)"},
     {"WritingToString", "public String toString() { top = null; return \"\"; }", 10, "s.toString()"},

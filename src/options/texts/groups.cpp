@@ -21,6 +21,9 @@ constexpr auto kUsualOptions = std::to_array<OptionList>({
     {"run",
      "--entry --assume-method --mode --k --unwind --timeout --path --quiet --format --output"},
     {"diff", "--entry --left --right --k --unwind --accept --random --seed --timeout --format"},
+    {"lower",
+     "--entry --class-path --jdk --assume-method --unknown --implementation --elements "
+     "--raw-library --list-unsupported --output"},
     {"compare", "--entry --modes --k --unwind --scope --repeat --timeout --plot --format --output"},
     {"check",
      "--entry --class --class-path --assume-method --k --unwind --accept --timeout --report "
