@@ -145,7 +145,8 @@ TEST_F(ByCalls, AReturnedIteratorIsAReceiverAndArgumentsFitTheirUse) {
 
 TEST_F(ByCalls, OnlyAReachedDefectFailsOnBugAndAnUnreachedOneIsNotSafe) {
   folder_.write("S.java", kStack);
-  EXPECT_TRUE(ends(run("check S.java"), 10, "unreached state"));
+  EXPECT_TRUE(ends(run("check S.java"), 10, "1 failure needs objects outside the 7 states"));
+  EXPECT_TRUE(ends(run("check S.java -v"), 10, "unreached state"));
   EXPECT_TRUE(ends(run("check S.java --fail-on bug"), 5, "no calls were found"));
   EXPECT_TRUE(ends(run("check S.java --fail-on bug --report html=page"), 5, "no calls were found"));
   edit("s/count == 0/count == 1/");

@@ -82,7 +82,7 @@ class LawCheck {
       tables.push_back(verdict::unexplored(
           project_.wanted().program,
           "no law of equals, order or aliasing applies to its accessible classes"));
-    return finished(verdict::conclusion(std::move(tables)));
+    return finished(tables);
   }
 
  private:
@@ -279,7 +279,15 @@ class LawCheck {
     }
   }
 
-  report::CheckFindings finished(report::CheckFindings all) {
+  report::CheckFindings finished(const std::vector<verdict::Table>& tables) {
+    report::CheckFindings all = verdict::conclusion(tables);
+    // Each law is a property of its own, even where two have one source location.
+    all.properties.clear();
+    for (const verdict::Table& table : tables)
+      for (report::Property& p : table.properties()) {
+        p.is_excused = !table.confirmed.empty() && table.confirmed.front().defect.is_warning;
+        all.properties.push_back(std::move(p));
+      }
     std::set<std::string> files;
     for (const report::Property& p : all.properties) files.insert(p.where.file);
     all.sources = check::sources_in(project_, files);
