@@ -10,6 +10,8 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include <heapsum/programs/target.hpp>
+
 #include "java/java_tests.hpp"
 #include "tool_run.hpp"
 
@@ -199,11 +201,16 @@ TEST(Held, FactsAreTrueWheneverOtherCodeRuns) {
   for (int i = 0; i < kClasses; ++i) bodies.push_back(derived("#C", random));
   const ScratchFolder folder;
   const std::string source = folder.write("All.java", program(bodies, nlohmann::json::object()));
-  // With --scope all code is lowered in advance, so the report has the facts of every class.
-  const ToolRun checked = heapsum(
-      {"check", source, "--entry", "read", "--scope", "*=1", "--timeout", "0", "--report", "json"});
-  ASSERT_EQ(checked.exit_code, 10) << checked.err;
-  const nlohmann::json kept = nlohmann::json::parse(checked.out).at("kept");
+  // `check` lowers only the code that its paths reach, and this needs the facts of every class.
+  programs::Wanted wanted;
+  wanted.program = source;
+  wanted.entry = "read";
+  wanted.purpose = programs::Purpose::judge;
+  const auto all = programs::targets_of(wanted, "", 0);
+  ASSERT_TRUE(all) << all.error();
+  nlohmann::json kept;
+  for (const auto& fact : all.value().methods.at(0).java.value().grounds.proved)
+    if (fact.predicate == "invariant") kept[fact.of].push_back(fact.condition);
   EXPECT_GE(kept.flatten().size(), 8U * kClasses);
   const ToolRun run = shell("java " + folder.write("All.java", program(bodies, kept)));
   const std::size_t at = run.err.find("Error: N");
