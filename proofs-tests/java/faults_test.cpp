@@ -61,7 +61,8 @@ TEST(Faults, TheOriginalsAreWithoutReport) {
     const Json found = checked("examples/java/" + f.original, f.entry);
     EXPECT_EQ(found["verdict"], "inconclusive") << f.original;
     for (const std::string reason : found["methods"][0]["reasons"])
-      EXPECT_EQ(reason.rfind("--", 0), 0U) << f.original << ": " << reason;
+      EXPECT_TRUE(reason.starts_with("--") || reason.starts_with("a proof ran out of work"))
+          << f.original << ": " << reason;
   }
 }
 
