@@ -94,6 +94,23 @@ TEST_F(CheckWriters, ALongReportKeepsItsBugAsCallsAndCountsTheRest) {
   EXPECT_TRUE(has("reason 39"));
 }
 
+TEST_F(CheckWriters, ALongReportCountsSimilarReasonsAndKeepsEachKind) {
+  findings_.verdict = method().verdict = report::Verdict::inconclusive;
+  for (int n = 0; n < 40; ++n)
+    method().reasons.push_back("L.f" + std::to_string(n) + " may hold a view");
+  method().reasons.emplace_back("--k 3 left larger input heaps out");
+  EXPECT_TRUE(has("  - L.f0 may hold a view; -v lists 39 more like this\n  - --k 3 left"))
+      << text();
+  EXPECT_TRUE(has("L.f39 may", {.verbose = true}));
+  method().reasons.resize(5);
+  EXPECT_TRUE(has("L.f4 may")) << text();
+}
+
+TEST_F(CheckWriters, AStateThatOnlyOddCallsReachIsCountedOnce) {
+  add(Label::unreached_state).made_by = {"L l = new L(null)", "l.at()"};
+  EXPECT_TRUE(has("1 defect that needs an object: 1 reached by calls")) << text();
+}
+
 TEST_F(CheckWriters, AConditionLosesTheTestsThatDependOnAFieldOfTheJdk) {
   report::Defect& d = add(Label::unreached_state);
   d.library_fields = {"m.table"};

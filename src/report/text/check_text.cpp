@@ -27,6 +27,7 @@
 #include "describe/closed_condition.hpp"
 #include "folded_defects.hpp"
 #include "grounds/grounds.hpp"
+#include "similar_reasons.hpp"
 #include "text_layout.hpp"
 
 namespace heapsum::report {
@@ -36,6 +37,7 @@ namespace {
 /// The steps by which a long report on Java is shortened. Each includes those before it.
 enum class Brevity : std::uint8_t {
   none,
+  distinct_reasons,
   one_counterexample,  // unless there are bugs; each other defect takes one line
   few_reasons,         // of a method that fails anyway
   no_counterexample,
@@ -70,8 +72,8 @@ class CheckText {
     if (!d.unconfirmed.empty()) lines("because", {d.unconfirmed});
     if (!d.made_by.empty())
       lines("calls", {fmt::format("reached by {}", fmt::join(d.made_by, "; "))});
-    const bool is_input_plain =
-        brevity_ == Brevity::none && without_fields(d.condition, d.library_fields) == d.condition;
+    const bool is_input_plain = brevity_ < Brevity::one_counterexample &&
+                                without_fields(d.condition, d.library_fields) == d.condition;
     if (d.made_by.empty() || is_input_plain || wants_whole(style_)) {
       lines("values", d.values);
       lines("call", {d.call});
@@ -282,18 +284,20 @@ class CheckText {
   std::vector<std::string> new_reasons(const MethodCheck& m) {
     constexpr std::size_t kFewRepeated = 6;
     constexpr std::size_t kFirstReasons = 3;
+    std::vector<std::string> reasons =
+        brevity_ >= Brevity::distinct_reasons ? without_similar(m.reasons) : m.reasons;
     if (brevity_ >= Brevity::few_reasons && m.gate() == Verdict::violation &&
-        m.reasons.size() > kFirstReasons + 1) {
+        reasons.size() > kFirstReasons + 1) {
       std::vector first(m.reasons.begin(), m.reasons.begin() + kFirstReasons);
       first.push_back(fmt::format("{} more reasons why other defects may be missing; -v lists them",
                                   m.reasons.size() - kFirstReasons));
       return first;
     }
     std::vector<std::string> fresh;
-    for (const std::string& reason : m.reasons)
+    for (const std::string& reason : reasons)
       if (printed_reasons_.insert(reason).second) fresh.push_back(reason);
-    const std::size_t repeated = m.reasons.size() - fresh.size();
-    if (style_.verbose || repeated <= kFewRepeated) return m.reasons;
+    const std::size_t repeated = reasons.size() - fresh.size();
+    if (style_.verbose || repeated <= kFewRepeated) return reasons;
     fresh.push_back(fmt::format("{} of the reasons above apply here too; -v lists them", repeated));
     return fresh;
   }
@@ -417,9 +421,9 @@ class CheckText {
       return static_cast<std::size_t>(std::ranges::count_if(f_.defects, is));
     };
     const std::size_t by_calls = count([](const Defect& d) { return !d.made_by.empty(); });
-    const std::size_t asked = by_calls + count([](const Defect& d) {
-                                return !d.not_made.empty() || d.label == Label::unreached_state;
-                              });
+    const std::size_t asked = count([](const Defect& d) {
+      return !d.made_by.empty() || !d.not_made.empty() || d.label == Label::unreached_state;
+    });
     if (asked == 0) return;
     fmt::print(out_, "{}: {} reached by calls\n",
                counted(asked, "defect that needs an object", "defects that need objects"),
@@ -446,8 +450,8 @@ void write_text(const CheckFindings& findings, const CheckStyle& style, std::ost
     return CheckText(findings, style, out).write();
   using enum Brevity;
   std::ostringstream text;
-  for (const Brevity brevity :
-       {none, one_counterexample, few_reasons, no_counterexample, line_for_each_kind}) {
+  for (const Brevity brevity : {none, distinct_reasons, one_counterexample, few_reasons,
+                                no_counterexample, line_for_each_kind}) {
     text.str({});
     CheckText(findings, style, text, brevity).write();
     if (std::cmp_less_equal(std::ranges::count(text.view(), '\n'),
