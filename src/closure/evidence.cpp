@@ -55,7 +55,10 @@ std::vector<Obstacle> obstacles_to(const Evidence& found, const classfile::Metho
     all.push_back({Rule::only_size_cuts, {}, "no state lets a caller run the method"});
   for (const Site& site : sites)
     if (is_overflow(site))
-      all.push_back({Rule::only_size_cuts, {}, "small states cannot rule out a stack overflow"});
+      all.push_back({Rule::only_size_cuts,
+                     {},
+                     "small states cannot rule out a stack overflow; --property without "
+                     "'exception' looks for none"});
     else if (found.refusals.contains(site))
       all.push_back({Rule::failures_are_confirmed, {}, "a state fails at " + line_text(site)});
     else if (!found.lines.contains(site.line))
@@ -92,12 +95,12 @@ bool Evidence::is_outside(const Site& site) const {
          !refusals.contains(site) && std::ranges::count(failures, site, &Reached::site) == 0;
 }
 
-report::StateSearch Evidence::about(const classfile::Method* method,
-                                    const std::vector<Site>& sites) const {
+report::StateSearch Evidence::about(const classfile::Method* method, const std::vector<Site>& sites,
+                                    std::size_t findings) const {
   report::StateSearch all{classfile::java_name(owner), nodes, states};
   const std::vector<Obstacle> open = obstacles_to(*this, method, sites);
   if (open.empty()) {
-    all.sentence = closed_text(*this, sites.size());
+    all.sentence = closed_text(*this, findings);
     return all;
   }
   for (const Obstacle& one : open)

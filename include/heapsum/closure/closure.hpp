@@ -68,9 +68,10 @@ struct Evidence {
 
   /// The search got beyond trivial states, the line ran, and it did not fail in this way.
   [[nodiscard]] bool is_outside(const Site& site) const;
-  /// Returns what the evidence says about these failures of a method.
+  /// Returns what the evidence says about these failures of a method, which a report shows as so many findings.
   [[nodiscard]] report::StateSearch about(const classfile::Method* method,
-                                          const std::vector<Site>& sites) const;
+                                          const std::vector<Site>& sites,
+                                          std::size_t findings) const;
 };
 
 struct Replayed {

@@ -190,6 +190,25 @@ TEST(Closure, AStackOverflowStaysOpen) {
            "cannot rule out a stack overflow"));
 }
 
+TEST(Closure, ARecursiveTreeClosesIfTheUserLeavesOutExceptions) {
+  HS_NEEDS_JDK();
+  const ToolRun run =
+      check(std::string("correct/Balanced.java --entry add --k 2 --property null,cast,assertion") +
+            kAccepted + kAlone);
+  EXPECT_TRUE(ends(run, 0, "reaches these 4 failures"));
+  EXPECT_EQ(nlohmann::json::parse(run.out)["defects"].size(), 4U);
+  EXPECT_TRUE(says(run, "not checked: the kinds of defect that --property leaves out"));
+}
+
+TEST(Closure, TheReportHasTheTimeoutThatWasGiven) {
+  HS_NEEDS_JDK();
+  const ToolRun run = shell(
+      std::string(
+          "heapsum check proofs-tests/java/closure/guards/Line.java --entry at --timeout 500") +
+      kAccepted + kAlone);
+  EXPECT_EQ(nlohmann::json::parse(run.out)["methods"][0]["options"]["timeout_seconds"], 500);
+}
+
 TEST(Closure, NoMutantThatFailsOnAJvmIsClosed) {
   HS_NEEDS_JDK();
   EXPECT_TRUE(ends(shell("python3 -B tools/closure/false_closures.py --mutants 12"), 0,

@@ -198,7 +198,7 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
   const std::unique_ptr<jvm::Machine> java = machine_for(targets, settings);
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =
-      in_rounds(supply, leaving_time_for_states(settings), {java.get(), job}, assuming, invariants);
+      in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
   if (std::string wrong = supply.error(); !wrong.empty()) return Failure{std::move(wrong)};
   if (for_page != nullptr)
     *for_page = shown_on_page(supply, checked,

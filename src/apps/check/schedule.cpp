@@ -11,6 +11,7 @@
 #include <heapsum/task/scheduler.hpp>
 
 #include "java/reached.hpp"
+#include "states/built_states.hpp"
 #include "targets/shared_attempts.hpp"
 
 namespace heapsum::check {
@@ -35,7 +36,8 @@ class Checker {
       : targets_(targets),
         settings_(settings),
         end_(task::deadline_of(
-            settings.how.budget.timeout_seconds,
+            targets.list().java ? seconds_before_states(settings)
+                                : settings.how.budget.timeout_seconds,
             Clock::now() - targets.list().took -
                 (means.job != nullptr ? means.job->head_start() : Clock::duration()))),
         reporter_(settings.on_progress, targets.size()),

@@ -8,6 +8,7 @@
 #include <heapsum/apps/check/labels.hpp>
 #include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/closure/closure.hpp>
+#include <heapsum/verdict/findings.hpp>
 
 #include "java/origins.hpp"
 #include "java/reached.hpp"
@@ -187,16 +188,20 @@ class BuiltStates {
   void add_states(const closure::Evidence& found, const classfile::Method* method,
                   verdict::Table& table) const {
     std::vector<closure::Site> sites;
-    for (verdict::Confirmed& failure : table.confirmed)
-      if (needs_states(failure))
-        failure.defect.is_outside_states =
-            found.is_outside(sites.emplace_back(closure::site_of(*failure.defect.cause)));
+    std::set<verdict::FindingKey> findings;
+    for (verdict::Confirmed& failure : table.confirmed) {
+      if (!needs_states(failure)) continue;
+      report::Defect& d = failure.defect;
+      d.is_outside_states = found.is_outside(sites.emplace_back(closure::site_of(*d.cause)));
+      findings.insert(verdict::key_of(d.kind, d.where));
+    }
     if (sites.empty()) return;
     // The search passes over rejected and null arguments.
     const bool counts_only_bugs = settings_.failing &&
                                   !settings_.failing->contains(report::Label::rejected_argument) &&
                                   !settings_.failing->contains(report::Label::null_argument);
-    verdict::Built built{found.about(method, sites), settings_.accepted.calls, counts_only_bugs};
+    verdict::Built built{found.about(method, sites, findings.size()), settings_.accepted.calls,
+                         counts_only_bugs};
     if (!built.is_accepted)
       built.search.sentence =
           settings_.failing && !built.search.unmet
@@ -217,10 +222,9 @@ class BuiltStates {
 
 }  // namespace
 
-Settings leaving_time_for_states(Settings settings) {
+double seconds_before_states(const Settings& settings) {
   constexpr double kShareOfOthers = 0.6;
-  if (settings.accepted.calls) settings.how.budget.timeout_seconds *= kShareOfOthers;
-  return settings;
+  return settings.how.budget.timeout_seconds * (settings.accepted.calls ? kShareOfOthers : 1);
 }
 
 void add_built_states(const Supply& supply, const Settings& settings, task::Deadline end,

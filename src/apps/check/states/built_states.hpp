@@ -9,8 +9,8 @@
 
 namespace heapsum::check {
 
-/// Returns the settings of the analyses before this one. They end earlier only with --accept calls.
-Settings leaving_time_for_states(Settings settings);
+/// Returns the part of --timeout for the analyses before this one. They end earlier only with --accept calls.
+double seconds_before_states(const Settings& settings);
 
 /// Searches once for each class with such a defect, and adds the evidence to its methods. The defects have their labels.
 void add_built_states(const Supply& supply, const Settings& settings, task::Deadline end,
