@@ -48,7 +48,8 @@ TEST(Progress, IsShownByEveryCommandThatMayTakeLong) {
         shell("heapsum " + command + kBeyondFirst + " --progress never 2>&1 >/dev/null");
     EXPECT_EQ(never.out, "") << command;
   }
-  const std::string view = "view --mode lazy --timeout 2 -o " + folder.path("page.html");
+  const std::string view =
+      "view --mode lazy --induction off --timeout 2 -o " + folder.path("page.html");
   EXPECT_TRUE(says(until("verdicts: ", view + kLongLazy), "verdicts: "));
 }
 

@@ -56,17 +56,27 @@ TEST(OnePipeline, AProofAndADefectAreTheSameEverywhere) {
   expect_same_verdicts(programs_folder() / "faulty/UnquoteWrong.java", {10});
 }
 
-TEST(OnePipeline, EachCorrectProgramIsSafeEverywhere) {
+class EachProgram : public ::testing::TestWithParam<std::string> {};
+
+/// The fault of a program may lie beyond the search, which leaves it inconclusive.
+TEST_P(EachProgram, HasTheSameVerdictsEverywhere) {
   HS_NEEDS_JDK();
-  for (const auto& file : std::filesystem::directory_iterator(programs_folder() / "correct"))
-    expect_same_verdicts(file, {0});
+  const bool is_faulty = GetParam().ends_with("Wrong");
+  expect_same_verdicts(
+      programs_folder() / (is_faulty ? "faulty" : "correct") / (GetParam() + ".java"),
+      is_faulty ? std::set{5, 10} : std::set{0});
 }
 
-TEST(OnePipeline, EachFaultyProgramIsSafeNowhere) {
-  HS_NEEDS_JDK();
-  for (const auto& file : std::filesystem::directory_iterator(programs_folder() / "faulty"))
-    expect_same_verdicts(file, {5, 10});
+std::set<std::string> program_names() {
+  std::set<std::string> all;
+  for (const char* kind : {"correct", "faulty"})
+    for (const auto& file : std::filesystem::directory_iterator(programs_folder() / kind))
+      all.insert(file.path().stem());
+  return all;
 }
+
+INSTANTIATE_TEST_SUITE_P(OnePipeline, EachProgram, ::testing::ValuesIn(program_names()),
+                         [](const auto& one) { return one.param; });
 
 /// Each failure needs a string that is longer than the search tries.
 constexpr const char* kTill = R"(
