@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.22)
-project(heapsum VERSION 0.5.0 LANGUAGES CXX)
+project(heapsum VERSION 0.6.0 LANGUAGES CXX)
 set(HEAPSUM_DATE 2026-12-31)  # of this version
 
 set(CMAKE_CXX_STANDARD 20)
