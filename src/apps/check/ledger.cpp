@@ -104,7 +104,9 @@ bool Ledger::needs_null(const semantics::Config& failed) const {
 /// Paths on which a collection contains itself must leave room for a recursion that the program causes.
 void Ledger::keep_deep(const semantics::Config& cut) {
   std::vector<semantics::Config>& kept = deep_[cut.outcome().where];
-  if (kept.size() >= kPathsKept) return;
+  // An endless recursion tends to take the same branches at each level, as the first and the last path do.
+  if (kept.size() > kPathsKept) kept.pop_back();
+  if (kept.size() == kPathsKept) return kept.push_back(cut);
   if (places_.java() == nullptr || !cut.path.model()) return kept.push_back(cut);
   auto typed = within_type_arguments(*places_.java(), desk_.solver(), cut);
   if (!typed) return;
