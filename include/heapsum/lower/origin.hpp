@@ -84,6 +84,8 @@ std::size_t kept_characters(std::string_view lowered_class);
 
 /// True if no source has the expression's method.
 bool is_in_model(const syntax::Program& program, syntax::ExprId at);
+/// True if the expression is a test of the assumption that final fields close no cycle.
+bool compares_ages(const syntax::Program& program, syntax::ExprId at);
 /// True if the variable holds what an instruction left on the stack.
 bool is_stack_variable(std::string_view variable);
 /// Returns what such a variable holds where it is read.

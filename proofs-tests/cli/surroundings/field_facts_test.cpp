@@ -76,5 +76,15 @@ TEST_F(FieldFacts, SplitNoFlowToRuleOutACycleOfFinalFields) {
   }
 }
 
+TEST_F(FieldFacts, AddNothingAboutCyclesOfFinalFieldsToAPathCondition) {
+  write("T.java", kTree);
+  for (const std::string sets : {"listed", "deferred"}) {
+    const ToolRun paths = run("heapsum run T.java --entry ends --k 1 --paths all --sets " + sets);
+    EXPECT_TRUE(ends(paths, 0, "when     this.left != null\n           this.left.left = null\n"));
+    for (const char* word : {"unknown(", " fits ", "  where "})
+      EXPECT_EQ(paths.out.find(word), std::string::npos) << paths.out;
+  }
+}
+
 }  // namespace
 }  // namespace heapsum::testing::field_facts_test

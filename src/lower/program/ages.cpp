@@ -5,7 +5,31 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/match.hpp>
+#include <heapsum/lower/origin.hpp>
+
 namespace heapsum::lower {
+
+namespace {
+
+constexpr std::string_view kHasAge = "has-age";
+
+}  // namespace
+
+/// Each test in the condition of Ages::by_age leads to its variable.
+bool compares_ages(const syntax::Program& program, syntax::ExprId at) {
+  using namespace syntax;
+  const auto leads_there = [&](ExprId part) { return compares_ages(program, part); };
+  return std::visit(
+      match{[](const Variable& e) { return e.name == kHasAge; },
+            [&](const Assume& e) { return leads_there(e.condition); },
+            [&](const Equal& e) { return leads_there(e.left); },
+            [&](const ReadField& e) { return !e.of_class && leads_there(e.object); },
+            [&](const Cast& e) { return leads_there(e.object); },
+            [&](const Invoke& e) { return !e.arguments.empty() && leads_there(e.arguments[0]); },
+            [](const auto&) { return false; }},
+      program[at].node);
+}
 
 /// Each object of the input has a symbolic age. A test for null would split the flows of the program, so intrinsics select p1 in
 /// the place of a p0 without an age.
@@ -28,10 +52,10 @@ std::string Ages::by_age() {
   const std::string select =
       intrinsic("select-with-age", {"bool", any, any}, any, "(if p0 p1 else p2)");
   return by_age_ = fmt::format(
-             "(var bool has-age := ({0} p0 null) in "
-             "(has-age = (((cast {2} ({1} has-age p0 p1)) $ {3}) > (p1 $ {3}))))",
+             "(var bool {4} := ({0} p0 null) in "
+             "(assume ({4} = (((cast {2} ({1} {4} p0 p1)) $ {3}) > (p1 $ {3})))))",
              has_age, select, aged,
-             fields_.added(std::string(kObjectMethods), "object-age", "I", false));
+             fields_.added(std::string(kObjectMethods), "object-age", "I", false), kHasAge);
 }
 
 /// The recorded edges never have a cycle, so the search ends.

@@ -158,6 +158,7 @@ bool Naming::is_internal(guard::Formula f) const {
 
 bool Naming::is_internal(const semantics::Event& e) const {
   if (!source_.has_generated_parts()) return false;
+  if (e.kind != semantics::Event::Kind::choice && values_->is_bookkeeping(e.where)) return true;
   AccessPathPtr name = e.left.origin();
   if (e.kind == semantics::Event::Kind::choice) {
     name = config_.inputs.references[e.reference].name;

@@ -46,6 +46,8 @@ class ValueNames {
   [[nodiscard]] virtual bool is_inside_value(const semantics::AccessPath&) const { return false; }
   /// True if the path, which has a base, ends in a field that a library keeps to itself.
   [[nodiscard]] virtual bool is_library_field(const semantics::AccessPath&) const { return false; }
+  /// True if the expression tests only values that the front end has added to the input.
+  [[nodiscard]] virtual bool is_bookkeeping(syntax::ExprId) const { return false; }
   /// The path has a base, whose text is known.
   [[nodiscard]] virtual std::optional<Hop> hop(const semantics::AccessPath&) const { return {}; }
   [[nodiscard]] virtual std::string number(guard::NumberTerm) const { return {}; }

@@ -4,6 +4,7 @@
 
 #include <heapsum/java/literal.hpp>
 #include <heapsum/java/reader.hpp>
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/report/java_front_end.hpp>
 #include <heapsum/semantics/expansion.hpp>
 
@@ -57,6 +58,9 @@ class JavaValueNames final : public ValueNames {
   [[nodiscard]] std::string built_string(Location l) const override;
   [[nodiscard]] bool is_inside_value(const AccessPath& p) const override;
   [[nodiscard]] bool is_library_field(const AccessPath& p) const override;
+  [[nodiscard]] bool is_bookkeeping(syntax::ExprId at) const override {
+    return lower::compares_ages(program_, at);
+  }
   [[nodiscard]] std::optional<Hop> hop(const AccessPath& p) const override {
     const JavaField field = last_field(p);
     if (auto whole = java_hop(p, field)) return *std::move(whole);
