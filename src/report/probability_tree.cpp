@@ -83,8 +83,9 @@ std::string shortened(const std::string& text) { return abbreviated(text, kLonge
 std::string decisions_text(const std::vector<LikelyDecision>& decisions) {
   std::string text;
   for (const LikelyDecision& d : decisions)
-    text += fmt::format("{}{}: {}", text.empty() ? "" : ", ", shortened(d.where.text),
-                        d.result ? "yes" : "no");
+    if (!d.where.text.empty())  // generated code has none
+      text += fmt::format("{}{}: {}", text.empty() ? "" : ", ", shortened(d.where.text),
+                          d.result ? "yes" : "no");
   return text;
 }
 

@@ -86,5 +86,11 @@ TEST_F(FieldFacts, AddNothingAboutCyclesOfFinalFieldsToAPathCondition) {
   }
 }
 
+TEST_F(FieldFacts, AddNoDecisionToThePathsOfProb) {
+  write("T.java", kTree);
+  expect("heapsum prob T.java --entry ends --scope T=1", 0,
+         "\n  this.left == null: yes, this.right == null: yes\n");
+}
+
 }  // namespace
 }  // namespace heapsum::testing::field_facts_test
