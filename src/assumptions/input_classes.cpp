@@ -2,6 +2,8 @@
 // The public queries on input classes: one for each kind of location from which a method can read its input.
 #include <algorithm>
 
+#include "inputs/elements.hpp"
+#include "inputs/pipelines.hpp"
 #include "inputs/stored.hpp"
 #include "parts.hpp"
 
@@ -10,9 +12,8 @@ namespace heapsum::assumptions {
 namespace {
 
 bool all_uses(const OwnMethod& m, Def def, const auto& is_fine) {
-  for (At at{&m, 0}; at.index < m.code().size(); ++at.index)
-    for (std::size_t word = 0; word < at.operands().size(); ++word)
-      if (at.operands()[word].defs.contains(def) && !is_fine(at, word)) return false;
+  for (const auto& [at, word] : uses_of(m, def))
+    if (!is_fine(at, word)) return false;
   return m.flow.is_understood();
 }
 
@@ -67,7 +68,13 @@ const InputClasses& Facts::inputs_of(const FieldName& field,
                              std::ranges::all_of(loads, [](const At& at) {
                                return ignores_values(*at.in, static_cast<Def>(at.index));
                              });
-  return parts_->stored_in(place, has_only_keys ? MapUse::keys : MapUse::all).classes;
+  const Stored& stored = parts_->stored_in(place, has_only_keys ? MapUse::keys : MapUse::all);
+  const bool is_noticed = may_notice_unmodelled(code, parts_->escape, place,
+                                                parts_->stored_in(place, MapUse::all), readers);
+  if (is_noticed == stored.classes.is_unmodelled) return stored.classes;
+  InputClasses& all = parts_->for_readers.try_emplace(&stored, stored.classes).first->second;
+  all.is_unmodelled = is_noticed;
+  return all;
 }
 
 InputClasses Facts::inputs_of(const std::string& owner, const classfile::Method& entry) {
@@ -82,6 +89,9 @@ InputClasses Facts::inputs_of(const std::string& owner, const classfile::Method&
     all.always.declared.merge(classes_in_arguments(type));
     slot += entry.type->parameters[n].slots();
   }
+  if (m == nullptr) return all;
+  all.upstreams = upstreams_of(parts_->code, *m);
+  all.declared_reads = declared_reads(parts_->code, *m);
   return all;
 }
 

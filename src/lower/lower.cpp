@@ -177,6 +177,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   for (const std::string& name : start.beside) world.classes.may_be_input(name);
   world.entry.enter(world.program, entry.value(), of);
   world.inputs.enter(entry.value());
+  if (start.makes_stubs && !wish.compares_versions) world.entry.follow_streams();
   if (start.makes_stubs)
     world.remarks.doubts.merge(world.assumed.open_obligations(*entry.value().method));
   std::vector<std::string> assumed;
@@ -199,7 +200,6 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   if (world.is_late()) return {};
   world.keys.add_answers();
   world.instantiations.add_methods();
-  world.inputs.add_methods();
   world.fitting.add_comparable();
   world.earlier_calls.add_bodies();
   world.elements.settle();

@@ -8,6 +8,9 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
+
+#include <heapsum/classfile/class_file.hpp>
 
 namespace heapsum::assumptions {
 
@@ -23,12 +26,27 @@ struct InputTypes {
   std::set<std::string> hidden{};
 };
 
+/// What holds of the elements that the stages of a stream let through.
+struct Upstream {
+  /// A static predicate without effects, which has accepted the element.
+  struct Filter {
+    std::string owner;
+    const classfile::Method* method;
+  };
+  std::vector<std::string> conditions{};  // in Javalite, on {0}
+  std::vector<Filter> filters{};
+};
+
 struct InputClasses {
   InputTypes always{};
   /// A generic class holds these only for one of its clients, by the client's top-level class.
   std::map<std::string, InputTypes> for_client{};
-  /// The program stores a view or an immutable collection, which no input can be.
+  /// The program stores a view or an immutable collection, which no input can be, and the code may notice that.
   bool is_unmodelled = false;
+  /// Of an entry that only streams call: its argument has passed one of these.
+  std::vector<Upstream> upstreams{};
+  /// Of an entry: the instructions that read an element as the caller has passed it, each with its declared class.
+  std::map<classfile::Pc, std::string> declared_reads{};
 };
 
 }  // namespace heapsum::assumptions

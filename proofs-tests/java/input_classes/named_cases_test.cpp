@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The verdicts that depend on the classes of the input. Each method in cases/ has its verdict in its name.
 #include <algorithm>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,6 +38,18 @@ TEST(ProgramClasses, AnElementHasItsDeclaredClassWithoutACast) {
   expect_named_verdicts(checked_case("Typed"), 8);
 }
 
+TEST(ProgramClasses, AnElementThatRawTypesMayHaveStoredHasAnyClass) {
+  HS_NEEDS_JDK();
+  expect_named_verdicts(checked_case("Polluted"), 8);
+}
+
+TEST(ProgramClasses, AnUnmodelledCollectionIsADoubtOnlyForCodeThatCanNoticeIt) {
+  HS_NEEDS_JDK();
+  const auto found = checked_case("Unnoticed");
+  expect_named_verdicts(found, 14);
+  expect_open_because(found, {"may hold a view or an immutable collection"});
+}
+
 TEST(ProgramClasses, AnOwnImplementationDoesNotStandForAStoredFunctionOfTheJdk) {
   HS_NEEDS_JDK();
   const auto found = checked_case("Functions");
@@ -67,9 +80,37 @@ TEST(UsualIdioms, NoneOfTheirLambdasIsCheckedWithArgumentsThatItNeverGets) {
   const ToolRun run = heapsum({"check", "proofs-tests/java/input_classes/cases/Idioms.java",
                                "--report", "json", "--timeout", "0", "--max-work", "600000"});
   const auto found = nlohmann::json::parse(run.out);
-  EXPECT_EQ(found["methods"].size(), 41U);  // with the constructor
+  EXPECT_EQ(found["methods"].size(),
+            45U);  // with the constructor, and four lambdas of returned streams
   for (const nlohmann::json& m : found["methods"])
     EXPECT_NE(m["verdict"], "violation") << m["entry"];
+}
+
+TEST(UsualIdioms, ALambdaOfAReturnedStreamGetsWhatTheEarlierStagesLetThrough) {
+  HS_NEEDS_JDK();
+  const ToolRun run =
+      heapsum({"check", "proofs-tests/java/input_classes/cases/Pipes.java", "--report", "json",
+               "--accept", "k,unwind,arrays", "--timeout", "0", "--max-work", "1500000"});
+  const auto found = nlohmann::json::parse(run.out);
+  std::multiset<std::string> failing, wrong;
+  for (const nlohmann::json& m : found["methods"]) {
+    const std::string entry = m["entry"];
+    if (entry.ends_with("Wrong")) wrong.insert("Pipes.lambda$" + entry.substr(entry.find('.') + 1));
+    if (m["verdict"] == "violation") failing.insert(entry.substr(0, entry.rfind('$')));
+    EXPECT_NE(m["verdict"], "inconclusive") << m.dump(1);
+  }
+  EXPECT_EQ(wrong.size(), 11U);
+  EXPECT_EQ(failing, wrong);
+}
+
+TEST(UsualIdioms, ALambdaOfAReturnedStreamThatIsNoEntryIsListedAsNotChecked) {
+  HS_NEEDS_JDK();
+  const auto found = checked_java(R"(import java.util.stream.IntStream;
+class T {
+  static IntStream shares() { return IntStream.range(0, 3).map(d -> 100 / d); }
+})",
+                                  {"--replay", "off"});
+  EXPECT_EQ(found.at("assumptions").at("not_checked").at(0).at("method"), "T.lambda$shares$0");
 }
 
 TEST(UsualIdioms, ALambdaThatACallerGetsFromACollectionIsStillChecked) {

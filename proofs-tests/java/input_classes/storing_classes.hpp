@@ -36,7 +36,7 @@ inline std::vector<Family> families() {
         "new Part().andThen(s -> s)", "new Part()"}},
       {"List<String>",
        "new ArrayList<String>()",
-       "v.isEmpty()",
+       "v.contains(null)",
        "Vector<String>",
        {"List.of()", "Arrays.asList(\"a\")", "Collections.emptyList()", "new Stack<>()",
         "Collections.unmodifiableList(new Vector<>())", "new ArrayList<String>().subList(0, 0)",

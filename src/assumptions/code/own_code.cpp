@@ -82,6 +82,14 @@ std::optional<std::size_t> OwnMethod::parameter_number(Def def) const {
   return {};
 }
 
+std::vector<std::pair<At, std::size_t>> uses_of(const OwnMethod& m, Def def) {
+  std::vector<std::pair<At, std::size_t>> all;
+  for (At at{&m, 0}; at.index < m.code().size(); ++at.index)
+    for (std::size_t word = 0; word < at.operands().size(); ++word)
+      if (at.operands()[word].defs.contains(def)) all.emplace_back(at, word);
+  return all;
+}
+
 OwnCode::OwnCode(classfile::ClassPath& path, const std::vector<std::string>& seeds,
                  const std::string& entry, const Budget& budget)
     : budget_(budget),

@@ -55,6 +55,9 @@ struct At {
   bool operator==(const At&) const = default;
 };
 
+/// Returns the instructions that may take the definition's value, each with the word of its operands.
+std::vector<std::pair<At, std::size_t>> uses_of(const OwnMethod& m, Def def);
+
 struct Callees {
   std::vector<const OwnMethod*> own{};
   std::string library{};    // the class outside the own code that declares the method, or empty

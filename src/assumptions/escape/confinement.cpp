@@ -34,14 +34,6 @@ bool result_may_wrap(const classfile::MethodRef& ref) {
          !type.starts_with("java/util/Optional") && !is_among(ref.name, "toList summaryStatistics");
 }
 
-/// The source of a stream chooses the arguments of its functions, whoever consumes it.
-bool returns_pipeline(const OwnMethod& m) {
-  const auto& result = m.place.method->type->returns;
-  const std::string type = result ? name_of(*result) : "";
-  return (type.starts_with("java/util/stream/") && type.ends_with("Stream")) ||
-         type == "java/util/Iterator";
-}
-
 /// Returns an empty string for the receiver.
 std::string parameter_type_at(const At& call, std::size_t word) {
   const classfile::MethodDescriptor& type = *call.called().type;
@@ -66,9 +58,8 @@ class Confinement {
       const auto [in, def, holds] = waiting_.back();
       waiting_.pop_back();
       if (!in->flow.is_understood()) return false;
-      for (At at{in, 0}; at.index < in->code().size(); ++at.index)
-        for (std::size_t word = 0; word < at.operands().size(); ++word)
-          if (at.operands()[word].defs.contains(def) && !use(at, word, holds)) return false;
+      for (const auto& [at, word] : uses_of(*in, def))
+        if (!use(at, word, holds)) return false;
     }
     return true;
   }
@@ -135,7 +126,7 @@ class Confinement {
   bool give_back(const OwnMethod& from, Holds holds) {
     for (const At& caller : code_.calls(from))
       follow(caller, caller.op() == Opcode::invokedynamic ? Holds::in_result : holds);
-    return !from.is_root || (holds == Holds::wrapped && returns_pipeline(from));
+    return !from.is_root;
   }
 
   bool call(const At& at, std::size_t word, Holds holds) {

@@ -283,8 +283,11 @@ Value References::taken(const Value& v) {
 void References::assume_declared(classfile::Pc pc) {
   const std::string of = TypeArguments(method_).uncast_class(stack_.below_top(0), pc);
   if (of.empty()) return;
-  const auto resolve = [of](World& w) { return call_of(w.inputs.as_declared(of)); };
-  stack_.push(expr_.through(method_.symbols.input_hole("declared " + of, resolve), stack_.pop()));
+  const auto resolve = [of, pc](World& w, const MethodPlace& in) {
+    return call_of(w.inputs.as_declared(in, pc, of));
+  };
+  const std::string key = fmt::format("declared {} {}", pc, of);
+  stack_.push(expr_.through(method_.symbols.input_hole(key, resolve), stack_.pop()));
 }
 
 Value References::stored(const Value& v) {

@@ -7,7 +7,6 @@
 
 #include <heapsum/base/match.hpp>
 #include <heapsum/classfile/signatures.hpp>
-#include <heapsum/lower/doubts.hpp>
 
 #include "java/left_out.hpp"
 #include "models/braces.hpp"
@@ -136,8 +135,7 @@ void Kept::note_held(const FieldPlace& field) {
   }
   if (known.is_confined) confined_.insert(member);
   if (known.may_contain_itself) self_containing_.insert(member);
-  if (known.is_unmodelled && !has_view(field))
-    remarks_.doubts.insert(unmodelled_contents(name.owner, field.field->name));
+  if (known.is_unmodelled && !has_view(field)) unmodelled_.insert(name);
 }
 
 /// What constructors make sure of together. It is assumed once of an object: it is about fields that never change.

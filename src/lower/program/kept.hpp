@@ -46,6 +46,8 @@ class Kept : Part {
   [[nodiscard]] const std::vector<assumptions::FieldName>& input_fields() const {
     return input_fields_;
   }
+  /// Returns the fields that are read, and may hold an object that no input can be.
+  [[nodiscard]] const std::set<assumptions::FieldName>& unmodelled() const { return unmodelled_; }
   [[nodiscard]] const std::vector<JavaNames::Lambda>& lambdas() const { return lambdas_; }
   [[nodiscard]] const std::set<JavaNames::Member>& confined() const { return confined_; }
   [[nodiscard]] const std::set<JavaNames::Member>& self_containing() const {
@@ -87,6 +89,7 @@ class Kept : Part {
   std::set<std::string> asked_{};
   std::map<std::string, std::string> late_{};
   std::vector<assumptions::FieldName> input_fields_{};
+  std::set<assumptions::FieldName> unmodelled_{};
   std::vector<JavaNames::Lambda> lambdas_{};
   std::set<JavaNames::Member> confined_{}, self_containing_{};
   std::map<JavaNames::Member, std::set<std::string>> content_types_{};

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "input_classes.hpp"
 
-#include <utility>
-
 #include <fmt/format.h>
 
 #include <heapsum/lower/doubts.hpp>
@@ -54,10 +52,15 @@ void InputClasses::add_captured() {
     }
 }
 
+void InputClasses::enter(const MethodPlace& entry) {
+  if (!has_input_ || is_about_runtime_) return;
+  entry_ = entry.method;
+  of_entry_ = facts_.inputs_of(entry.owner->name, *entry.method);
+}
+
 void InputClasses::settle(const std::set<const classfile::Method*>& lowered) {
   if (!has_input_ || is_about_runtime_) return;
-  if (const auto entry = std::exchange(entry_, {}))
-    add(facts_.inputs_of(entry->owner->name, *entry->method));
+  if (added_.insert(&of_entry_).second) add(of_entry_);
   for (const assumptions::FieldName& field : parts_.kept.input_fields())
     if (const auto& all = facts_.inputs_of(field, lowered); added_.insert(&all).second) add(all);
   add_captured();
@@ -66,25 +69,20 @@ void InputClasses::settle(const std::set<const classfile::Method*>& lowered) {
     while (const auto waiting = waiting_.extract(client)) add(waiting.mapped());
 }
 
-Member InputClasses::as_declared(const std::string& of) {
-  const auto [at, is_new] = assuming_.try_emplace(of);
-  if (is_new)
-    at->second = methods_.name("declared " + of,
-                               {fmt::format("promised-to-be-declared-{}", assuming_.size())});
-  return helper(at->second);
+void InputClasses::add_doubts(const std::set<const classfile::Method*>& lowered) {
+  for (const assumptions::FieldName& field : parts_.kept.unmodelled())
+    if (is_about_runtime_ || facts_.inputs_of(field, lowered).is_unmodelled)
+      remarks_.doubts.insert(unmodelled_contents(field.owner, field.field->name));
 }
 
-void InputClasses::add_methods() {
-  for (const auto& [of, name] : assuming_) {
-    std::string body = "p0";
-    if (declared_.contains(of)) {
-      remarks_.trust(assumptions::Trust::type_arguments, {});
-      const Member promised = parts_.fitting.promised(of);
-      body = fmt::format("({} @ {} p0)", promised.owner, promised.name);
-    }
-    methods_.add_function(kConstants, name, {type_named(kObject)},
-                          classes_.type_name(type_named(kObject)), body);
-  }
+std::optional<Member> InputClasses::as_declared(const MethodPlace& in, classfile::Pc pc,
+                                                const std::string& of) {
+  const auto read = of_entry_.declared_reads.find(pc);
+  if (in.method != entry_ || read == of_entry_.declared_reads.end() ||
+      !hierarchy_.is_below(read->second, of) || !reach(of))
+    return {};
+  remarks_.trust(assumptions::Trust::type_arguments, {});
+  return parts_.fitting.promised(of);
 }
 
 std::optional<Member> InputClasses::as_stored(const MethodPlace& in, classfile::Pc pc) {

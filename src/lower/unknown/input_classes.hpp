@@ -24,14 +24,14 @@ class InputClasses : Part {
 
   InputClasses(const Part& part, const Parts& parts) : Part(part), parts_(parts) {}
 
-  void enter(const MethodPlace& entry) { entry_ = entry; }
+  void enter(const MethodPlace& entry);
   /// Adds the classes of all that these methods read.
   void settle(const std::set<const classfile::Method*>& lowered);
-  /// Returns a method that takes an element of the source type `of`, and gives it back. If a signature of the input names that
-  /// type, the method assumes that the element has it. Otherwise the type may come from an unchecked cast.
-  Member as_declared(const std::string& of);
-  /// Once nothing more is reached: the bodies of those methods.
-  void add_methods();
+  /// Once nothing more is reached: adds a doubt for each field in which these methods may notice an unmodelled object.
+  void add_doubts(const std::set<const classfile::Method*>& lowered);
+  /// Returns a method that assumes the source type `of` of the instruction's result, and gives that back. There is none if a raw
+  /// type or an unchecked cast of the program may have put another object there.
+  std::optional<Member> as_declared(const MethodPlace& in, classfile::Pc pc, const std::string& of);
   /// Returns a method that assumes Facts::tested_values of its argument, and gives it back; none if nothing is known.
   std::optional<Member> as_stored(const MethodPlace& in, classfile::Pc pc);
 
@@ -43,13 +43,13 @@ class InputClasses : Part {
   void add_captured();
 
   Parts parts_;
-  std::optional<MethodPlace> entry_{};  // until its parameters are added
+  const classfile::Method* entry_ = nullptr;
+  assumptions::InputClasses of_entry_{};
   std::set<std::string> declared_{}, clients_{};
   std::set<const assumptions::InputClasses*> added_{};
   std::set<const classfile::Field*> captured_{};
   std::multimap<std::string, assumptions::InputTypes> waiting_{};  // for their client
   std::size_t classes_seen_ = 0;
-  std::map<std::string, std::string> assuming_{};  // method names, by type
 };
 
 }  // namespace heapsum::lower

@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/assumptions/input_classes.hpp>
+
 #include "models/graft.hpp"
 #include "unknown/ranges.hpp"
 
@@ -86,6 +88,23 @@ void Entry::enter(syntax::Program& program, const MethodPlace& place, const std:
       is_constructor_ ? methods_.request_constructor(place, of).name : methods_.request(place).name;
 }
 
+void Entry::follow_streams() {
+  if (!has_input_ || is_about_runtime_) return;
+  const assumptions::InputClasses inputs = facts_.inputs_of(place_.owner->name, *place_.method);
+  for (const assumptions::Upstream& upstream : inputs.upstreams) {
+    std::string all = "true";
+    for (const auto& [owner, method] : upstream.filters) {
+      const Member filter = methods_.request({&hierarchy_.find(owner), method});
+      // An element on which a filter fails gets no further. That failure is the filter's own.
+      all = fmt::format("((try ({} @ {} {{0}}) (catch {} thrown! false)) and {})", filter.owner,
+                        filter.name, classes_.type_name(object("java/lang/RuntimeException")), all);
+    }
+    for (const std::string& condition : upstream.conditions)
+      all = fmt::format("({} and {})", condition, all);
+    streamed_ = streamed_.empty() ? all : fmt::format("({} or {})", streamed_, all);
+  }
+}
+
 void Entry::note_types() {
   const std::vector<Generic> all = parts_.generics.parameters(place_);
   for (std::size_t i = 0; i < all.size(); ++i) {
@@ -137,7 +156,13 @@ std::string Entry::start(const syntax::Program& program, syntax::Method& made) {
                              : parts_.shared.constant_or(program.entry_class, "this");
   if (is_main_ && !gives_no_words())
     body += fmt::format("(assume ({} != null)) ", made.parameters[0].name);
-  body += fmt::format("{} ({} @ {}", initialises_, on, program.entry_method);
+  body += initialises_;
+  if (!streamed_.empty()) {
+    const syntax::Parameter& p = made.parameters[0];
+    const std::string element = parts_.shared.constant_or(p.type.name, p.name);
+    body += fmt::format(" (assume {})", fmt::format(fmt::runtime(streamed_), element));
+  }
+  body += fmt::format(" ({} @ {}", on, program.entry_method);
   if (gives_no_words()) {
     body += fmt::format(" (new {} 0)", made.parameters[0].type.name);
     made.parameters.clear();
@@ -149,7 +174,8 @@ std::string Entry::start(const syntax::Program& program, syntax::Method& made) {
 
 void Entry::start_fresh(syntax::Program& program) {
   syntax::Method made = entry_method(program);
-  if (fields_.empty().empty() && has_input_ && !is_main_ && promised_of_arguments(made).empty())
+  if (fields_.empty().empty() && has_input_ && !is_main_ && streamed_.empty() &&
+      promised_of_arguments(made).empty())
     return;
   const std::string body = start(program, made);
   made.name = methods_.name("#start", {"start-" + program.entry_method});

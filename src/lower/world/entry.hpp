@@ -33,6 +33,8 @@ class Entry : Part {
 
   /// The method is run first, on an object of class `of`.
   void enter(syntax::Program& program, const MethodPlace& place, const std::string& of);
+  /// An entry that only streams call gets only the arguments that their earlier stages let through.
+  void follow_streams();
   /// A method that is asked of objects of class `of` before: "C.m", as Javalite has them.
   std::string asked(const MethodPlace& place, const std::string& of);
   [[nodiscard]] bool has_input() const { return has_input_; }
@@ -49,6 +51,7 @@ class Entry : Part {
 
   Below parts_;
   std::string initialises_{};  // the entry's class
+  std::string streamed_{};     // a condition on the argument {0}, or empty
   MethodPlace place_{};
   std::map<std::size_t, std::pair<Generic, Member>>
       typed_{};  // by parameter: its type, and what notes it

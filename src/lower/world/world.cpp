@@ -153,6 +153,7 @@ JavaNames World::java_names() {
     if (fields.has_added(std::string(of), std::string(kIsShared)))
       names.stands_for.try_emplace({classes.home(std::string(of)).name, std::string(kIsShared)},
                                    JavaNames::Member{std::string(of), {}});
+  inputs.add_doubts(reached_);
   if (entry.has_input()) names.assumed.assign(remarks.doubts.begin(), remarks.doubts.end());
   return names;
 }

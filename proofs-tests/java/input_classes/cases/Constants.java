@@ -14,7 +14,7 @@ enum Constants {
     words = new TreeSet<>();
   }
 
-  void addRowOpen() { rows.add(List.of()); }
+  void addRow() { rows.add(List.of()); }
 
   String unchanged() { return fixed.get(0); }
 
