@@ -1,4 +1,4 @@
-// join inconclusive; take inconclusive; cut inconclusive; step safe; lent inconclusive; code inconclusive; bits safe; tags inconclusive; viewed safe; local safe; grouped inconclusive
+// join inconclusive; take inconclusive; cut inconclusive; step safe; lent inconclusive; code inconclusive; bits safe; tags inconclusive; viewed safe; local safe; counted safe; grouped inconclusive
 import java.util.*;
 import java.util.stream.*;
 
@@ -39,6 +39,7 @@ class JdkResults {
   static class Groups {
     private final Map<String, List<String>> all = new HashMap<>();
     void fill() { all.putAll(Stream.of("a").collect(Collectors.groupingBy(s -> s, Collectors.toUnmodifiableList()))); }
-    boolean grouped() { return all.isEmpty(); }
+    boolean counted() { return all.isEmpty(); }
+    void grouped() { if (all.get("a") != null) all.get("a").clear(); }
   }
 }

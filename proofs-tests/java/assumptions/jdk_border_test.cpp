@@ -306,7 +306,7 @@ TEST(JdkBorder, ManyReasonsThatMethodsShareArePrintedOnce) {
   std::string fields, sum = "0";
   for (int n = 0; n < 8; ++n) {
     fields += fmt::format("private final List<String> f{} = List.of(); ", n);
-    sum += fmt::format(" + (f{} == null ? 1 : 0)", n);
+    sum += fmt::format(" + (f{} == (Object) this ? 1 : 0)", n);
   }
   const ScratchFolder folder;
   const std::string file =
