@@ -19,8 +19,8 @@ namespace heapsum::testgen {
 namespace {
 
 /// The name of a test is that of its method, and then its outcome.
-std::set<std::string> tested_methods(const std::string& text) {
-  std::set<std::string> all;
+std::multiset<std::string> tested_methods(const std::string& text) {
+  std::multiset<std::string> all;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {
     if (line.find("() throws Throwable {") == std::string::npos &&
@@ -44,7 +44,8 @@ void keep_earlier_tests(const std::vector<GeneratedFile>& files) {
     const auto old = read_file(file.path);
     // Writing keeps a file without a checksum anyway.
     if (!old || without_checksum(old.value()) == old.value()) continue;
-    std::set<std::string> lost = tested_methods(old.value());
+    std::set<std::string> lost;
+    lost.merge(tested_methods(old.value()));
     std::erase_if(lost, [&](const std::string& method) { return tested.contains(method); });
     if (!lost.empty())
       keep_beside(file.path,
@@ -52,24 +53,9 @@ void keep_earlier_tests(const std::vector<GeneratedFile>& files) {
   }
 }
 
-void mention_former_names(const std::vector<GeneratedFile>& files) {
-  constexpr std::string_view kInfix = "Equiv";
-  for (const GeneratedFile& file : files) {
-    std::filesystem::path former(file.path);
-    std::string name = former.filename();
-    const std::size_t at = name.rfind(kInfix);
-    std::error_code missing;
-    if (at == std::string::npos || std::filesystem::exists(file.path, missing)) continue;
-    former.replace_filename(name.erase(at, kInfix.size()));
-    if (!std::filesystem::is_regular_file(former, missing)) continue;
-    if (const auto old = read_file(former);
-        old && old.value().starts_with(file.text.substr(0, file.text.find(':') + 1)))
-      fmt::print(
-          stderr,
-          "heapsum: warning: {} stays as it is; the tests of equiv are now in {}\n"
-          "  hint: if an earlier equiv wrote it, it still tests the differences of that run\n",
-          former.string(), file.path);
-  }
+bool drops_tests(const GeneratedFile& file) {
+  const auto old = read_file(file.path);
+  return old && !std::ranges::includes(tested_methods(file.text), tested_methods(old.value()));
 }
 
 }  // namespace heapsum::testgen

@@ -37,8 +37,7 @@ GeneratedFile interim_javalite_file(const programs::Targets& targets,
 void drop(std::vector<MethodTests>& methods, const std::map<std::string, std::string>& named,
           const std::function<std::string(std::size_t, const Test&)>& name);
 
-/// Warns if a test class of equiv is new, and a generated one has the name that version 0.5 gave it. That file stays, since
-/// nothing tells it from one of testgen.
-void mention_former_names(const std::vector<GeneratedFile>& files);
+/// The file at that path has more tests of some method than the new text.
+bool drops_tests(const GeneratedFile& file);
 
 }  // namespace heapsum::testgen

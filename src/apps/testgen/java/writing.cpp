@@ -120,10 +120,7 @@ class JavaWriting {
     std::vector<GeneratedFile> all;
     std::ranges::transform(files, std::back_inserter(all), generated);
     // The tests of equiv are those of the differences that are left.
-    if (settings_.oracle != Oracle::state)
-      keep_earlier_tests(all);
-    else
-      mention_former_names(all);
+    if (settings_.oracle != Oracle::state) keep_earlier_tests(all);
     for (const SourceFile& f : files) {
       write_generated(generated(f));
       written_.files.emplace_back(generated(f).path, f.tests.size());
