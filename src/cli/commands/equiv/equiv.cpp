@@ -3,11 +3,13 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include <heapsum/apps/equiv/equiv.hpp>
+#include <heapsum/apps/testgen/former_names.hpp>
 #include <heapsum/base/generated_files.hpp>
 #include <heapsum/base/repository.hpp>
 #include <heapsum/cage/scratch.hpp>
@@ -93,18 +95,26 @@ std::string add_tests(equiv::Comparison& found, const options::Equiv& options) {
                              .oracle = testgen::Oracle::state,
                              .running = are_run ? testgen::Running::yes : testgen::Running::no,
                              .trust = options.how.trust};
-  for (const auto& [name, all] : by_class(found)) {
+  const auto classes = by_class(found);
+  std::optional<testgen::FormerNames> former;
+  if (are_kept && !classes.empty())
+    former.emplace(options.what.after.empty() ? options.what.before.program : options.what.after,
+                   found.after.class_path);
+  for (const auto& [name, all] : classes) {
     settings.folder = are_kept ? options.tests : scratch.value().path() + "/old";
     const auto before = tests_on(found.before, all, settings);
     if (!before) return before.error();
     settings.folder = scratch.value().path() + "/new";
     const auto after = are_run ? tests_on(found.after, all, settings) : before;
     if (!after) return after.error();
-    for (const auto& [file, count] : before.value().files)
+    for (const auto& [file, count] : before.value().files) {
       if (const auto text = read_file(file))
         found.findings.tests.push_back(
             {are_kept ? file : file.substr(file.rfind('/') + 1), without_checksum(text.value()),
              count == 0 ? "support code for the tests" : remark_on(before.value(), after.value())});
+      if (const auto copy = former ? former->copy(file, name) : std::nullopt)
+        found.findings.notes.push_back(fmt::format("{} is a copy of {}.", *copy, file));
+    }
     for (const std::string& why : before.value().left_out)
       found.findings.notes.push_back("No test for " + why + ".");
   }
