@@ -80,7 +80,7 @@ TEST_F(FieldFacts, AddNothingAboutCyclesOfFinalFieldsToAPathCondition) {
   write("T.java", kTree);
   for (const std::string sets : {"listed", "deferred"}) {
     const ToolRun paths = run("heapsum run T.java --entry ends --k 1 --paths all --sets " + sets);
-    EXPECT_TRUE(ends(paths, 0, "when     this.left != null\n           this.left.left = null\n"));
+    EXPECT_TRUE(ends(paths, 0, "when     this.left = null\n           this.right != null\n"));
     for (const char* word : {"unknown(", " fits ", "  where "})
       EXPECT_EQ(paths.out.find(word), std::string::npos) << paths.out;
   }

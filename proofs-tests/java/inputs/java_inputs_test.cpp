@@ -233,8 +233,8 @@ TEST(JavaInputs, WhatSmallInputsShowIsFoundWhereTheWorkRunsOut) {
       else if (way == 0) throw new IllegalStateException();
       else if (a.length == 3) bits(n);
     } })");
-  const ToolRun run =
-      heapsum({"check", source, "--entry", "between", "--merge", "none", "--max-work", "200000"});
+  const ToolRun run = heapsum({"check", source, "--entry", "between", "--merge", "none",
+                               "--induction", "off", "--max-work", "200000"});
   EXPECT_TRUE(has(run.out, "--max-work 200000 stopped") && has(run.out, "Wide.java:7:")) << run.out;
 }
 
