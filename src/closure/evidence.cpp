@@ -91,7 +91,7 @@ Site site_of(const report::Cause& cause) {
 }
 
 bool Evidence::is_outside(const Site& site) const {
-  return nodes >= 2 && !is_overflow(site) && lines.contains(site.line) &&
+  return !has_writable_fields && nodes >= 2 && !is_overflow(site) && lines.contains(site.line) &&
          !refusals.contains(site) && std::ranges::count(failures, site, &Reached::site) == 0;
 }
 

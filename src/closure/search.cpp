@@ -49,6 +49,7 @@ class Search {
     do {
       explore();
     } while (std::exchange(has_new_counter_, false));
+    found_.has_writable_fields = surface_.has_writable_fields(request_.owner);
     found_.states = frontier_.size();
     found_.lines = paths_.lines();
     found_.work = shared_.work += world_.work();

@@ -260,6 +260,10 @@ bool Surface::is_inert(const std::string& name) const {
          std::ranges::none_of(members_, [&](const Member& m) { return is_taken(name, m); });
 }
 
+bool Surface::has_writable_fields(const std::string& name) const {
+  return !uses_of(name).writable.empty();
+}
+
 /// The constructor builds plain data that never meets another class of the structure.
 bool Surface::is_idle_constructor(const Member& m) const {
   const std::string& name = m.callable.name.owner;

@@ -44,6 +44,7 @@ class Surface {
   [[nodiscard]] bool is_plain_exception(const std::string& name) const;
   /// A caller can do nothing with an object of this exact class.
   [[nodiscard]] bool is_inert(const std::string& name) const;
+  [[nodiscard]] bool has_writable_fields(const std::string& name) const;
   /// A parameter with this descriptor takes an object of the class as more than an element.
   [[nodiscard]] bool takes(const std::string& descriptor, const std::string& name) const;
   /// No call and no static field can connect objects that were created apart.

@@ -65,8 +65,9 @@ struct Evidence {
   std::set<Line> lines{};            // that ran
   std::set<std::string> bounded{};   // the classes of which a call left too many objects
   std::set<std::string> counters{};  // fields that are trusted not to overflow
+  bool has_writable_fields = false;  // callers can build states of the owner without a call
 
-  /// The search got beyond trivial states, the line ran, and it did not fail in this way.
+  /// Only calls build the owner's states, the search got beyond trivial ones, the line ran, and it did not fail in this way.
   [[nodiscard]] bool is_outside(const Site& site) const;
   /// Returns what the evidence says about these failures of a method, which a report shows as so many findings.
   [[nodiscard]] report::StateSearch about(const classfile::Method* method,

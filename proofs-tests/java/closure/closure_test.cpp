@@ -183,6 +183,23 @@ TEST(Closure, WithoutASourceANullInAFieldThatACallSetsIsAFailure) {
   EXPECT_EQ(leave.dump().find(kClosed), std::string::npos) << leave;
 }
 
+TEST(Closure, AFailureIsNotFoldedIfCallersCanWriteFieldsOrAnInvariantAdmitsIt) {
+  HS_NEEDS_JDK();
+  const auto checked = [](const std::string& access, const std::string& options) {
+    const InputFolder folder;
+    folder.write("S.java", "public class S { " + access + R"( int size; private Cell top;
+      private static class Cell { Cell next; }
+      public void push() { Cell c = new Cell(); c.next = top; top = c; size++; }
+      boolean isValid() { return size >= 0; }
+      public boolean hasTwo() { return size > 0 && top.next != null; } })");
+    return folder.run("heapsum check S.java --entry hasTwo" + options + kLimits);
+  };
+  EXPECT_TRUE(ends(checked("private", ""), 10, "1 failure needs objects outside"));
+  EXPECT_TRUE(ends(checked("public", ""), 10, "S.java:5: error: null dereference"));
+  EXPECT_TRUE(ends(checked("private", " --assume-method isValid"), 10,
+                   "S.java:5: error: null dereference"));
+}
+
 TEST(Closure, AStackOverflowStaysOpen) {
   HS_NEEDS_JDK();
   EXPECT_TRUE(

@@ -187,12 +187,15 @@ class BuiltStates {
 
   void add_states(const closure::Evidence& found, const classfile::Method* method,
                   verdict::Table& table) const {
+    // An object that satisfies the user's invariant is valid, whether or not a few calls build it.
+    const bool may_fold = settings_.accepted.calls || project_.wanted().assumed.empty();
     std::vector<closure::Site> sites;
     std::set<verdict::FindingKey> findings;
     for (verdict::Confirmed& failure : table.confirmed) {
       if (!needs_states(failure)) continue;
       report::Defect& d = failure.defect;
-      d.is_outside_states = found.is_outside(sites.emplace_back(closure::site_of(*d.cause)));
+      sites.push_back(closure::site_of(*d.cause));
+      d.is_outside_states = may_fold && found.is_outside(sites.back());
       findings.insert(verdict::key_of(d.kind, d.where));
     }
     if (sites.empty()) return;
