@@ -419,6 +419,20 @@ TEST_F(FinalHeaps, ARunForOneMethodKeepsACopyOfTheTestsOfOthers) {
   }
 }
 
+TEST_F(FinalHeaps, AnUnusedArgumentGetsNoObjectWithOtherTypeArguments) {
+  const ScratchFolder sinks;
+  const std::string source = sinks.write("K.java", R"(public class K {
+    public interface Sink<E> { int take(); }
+    public static class Words implements Sink<String> { public int take() { return 1; } }
+    public static int sign(Sink<Integer> unused, int n) { return n > 0 ? 1 : 0; } })");
+  for (const char* sets : {"listed", "deferred"}) {
+    const ToolRun made = heapsum({"testgen", source, "--entry", "K.sign", "--cover", "paths",
+                                  "--sets", sets, "-o", sinks.path(sets)});
+    EXPECT_TRUE(says(made, "KTest.java: 2 tests") && !says(made, "left out:"))
+        << made.out << made.err;
+  }
+}
+
 TEST_F(FinalHeaps, AnEntryNamesANestedClassAsTheSourceDoes) {
   folder_.write(
       "p/S.java",

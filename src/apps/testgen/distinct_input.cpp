@@ -5,6 +5,7 @@
 #include <set>
 
 #include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/guard/trace/oracle.hpp>
 #include <heapsum/java/view.hpp>
 #include <heapsum/semantics/expansion.hpp>
@@ -55,6 +56,15 @@ class Separation {
     return is_own(of) && std::ranges::all_of(c.is_a, is_own);
   }
 
+  /// A path that does not use a reference has not matched its type arguments with those of the class. It keeps its null.
+  [[nodiscard]] bool may_break_type_arguments(syntax::ClassId of) const {
+    return java_ && std::ranges::any_of(program_[of].is_a, [&](syntax::ClassId above) {
+             const auto& names = task_.target.java->classes;
+             const auto at = names.find(program_[above].name);
+             return above != of && at != names.end() && at->second != classfile::kObject;
+           });
+  }
+
   void separate_terms(guard::TraceOracle& oracle) {
     using Form = guard::Term::Form;
     guard::TraceView& view = oracle.view();
@@ -66,10 +76,15 @@ class Separation {
         continue;
       const auto kinds = view.signature.kinds[oracle.kinds(c_.trace, t)];
       const auto first = std::ranges::find_if(kinds, &guard::Kind::is_input);
-      const guard::Fact is_fresh{guard::Fact::Form::is, t, t};
-      if (first != kinds.end() && is_plain(syntax::ClassId(first->of)) &&
-          oracle.admits(c_.trace, {&is_fresh, 1}) == guard::Answer::sat)
-        view.append(c_.trace, is_fresh);
+      if (first == kinds.end()) continue;
+      const syntax::ClassId of(first->of);
+      const guard::Fact is_fresh{guard::Fact::Form::is, t, t},
+          is_null{guard::Fact::Form::same, t, guard::kNullTerm};
+      const auto admits = [&](const guard::Fact& fact) {
+        return oracle.admits(c_.trace, {&fact, 1}) == guard::Answer::sat;
+      };
+      if (!is_plain(of) || (may_break_type_arguments(of) && admits(is_null))) continue;
+      if (admits(is_fresh)) view.append(c_.trace, is_fresh);
     }
     oracle.set_reporting(false);
   }
@@ -80,9 +95,15 @@ class Separation {
       const semantics::InputReference& r = c_.inputs.references[n];
       const auto youngest = std::ranges::max_element(
           *r.targets, {}, [](semantics::Location l) { return l.is_input() ? l.index() + 1 : 0; });
-      if (youngest->is_input() && is_plain(c_.heap.classes(*youngest)[0]))
-        prefer(desk_.terms().picks(r.choice,
-                                   static_cast<std::uint32_t>(youngest - r.targets->begin())));
+      if (!youngest->is_input() || !is_plain(c_.heap.classes(*youngest)[0])) continue;
+      const auto prefer_target = [&](auto target) {
+        prefer(
+            desk_.terms().picks(r.choice, static_cast<std::uint32_t>(target - r.targets->begin())));
+      };
+      const auto null = std::ranges::find_if(*r.targets, &semantics::Location::is_null);
+      if (null != r.targets->end() && may_break_type_arguments(c_.heap.classes(*youngest)[0]))
+        prefer_target(null);
+      prefer_target(youngest);
     }
   }
 
