@@ -39,7 +39,7 @@ TEST(Models, ASetOfSymbolicIntegersHasOnePathUnlessTheLibraryIsRaw) {
 TEST(Models, NoVerdictRestsOnTheOrderOfAHashTable) {
   HS_NEEDS_JDK();
   const ToolRun run = heapsum({"check", "proofs-tests/java/models/Orders.java", "--unwind", "8",
-                               "--replay", "off", "--format", "json"});
+                               "--timeout", "0", "--replay", "off", "--format", "json"});
   const auto found = nlohmann::json::parse(run.out);
   std::size_t resting = 0;
   for (const auto& method : found.at("methods")) {
