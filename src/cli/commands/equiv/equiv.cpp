@@ -85,6 +85,23 @@ std::string remark_on(const testgen::WrittenTests& before, const testgen::Writte
       after.passed, before.passed);
 }
 
+/// Looks through the project only if tests are written.
+std::optional<testgen::FormerNames> former_names(const equiv::Comparison& found,
+                                                 const options::Equiv& options,
+                                                 std::size_t classes) {
+  if (options.tests.empty() || classes == 0) return {};
+  return testgen::FormerNames(
+      options.what.after.empty() ? options.what.before.program : options.what.after,
+      found.after.class_path);
+}
+
+void add_copies(testgen::FormerNames& former, const testgen::WrittenTests& written,
+                const std::string& subject, report::EquivFindings& findings) {
+  for (const auto& [file, count] : written.files)
+    if (const auto copy = former.copy(file, subject))
+      findings.notes.push_back(fmt::format("{} is a copy of {}.", *copy, file));
+}
+
 /// Without --tests they are only for the page, and are not run. Returns what is wrong, or nothing.
 std::string add_tests(equiv::Comparison& found, const options::Equiv& options) {
   const auto scratch = cage::Scratch::make();
@@ -96,10 +113,7 @@ std::string add_tests(equiv::Comparison& found, const options::Equiv& options) {
                              .running = are_run ? testgen::Running::yes : testgen::Running::no,
                              .trust = options.how.trust};
   const auto classes = by_class(found);
-  std::optional<testgen::FormerNames> former;
-  if (are_kept && !classes.empty())
-    former.emplace(options.what.after.empty() ? options.what.before.program : options.what.after,
-                   found.after.class_path);
+  auto former = former_names(found, options, classes.size());
   for (const auto& [name, all] : classes) {
     settings.folder = are_kept ? options.tests : scratch.value().path() + "/old";
     const auto before = tests_on(found.before, all, settings);
@@ -112,9 +126,8 @@ std::string add_tests(equiv::Comparison& found, const options::Equiv& options) {
         found.findings.tests.push_back(
             {are_kept ? file : file.substr(file.rfind('/') + 1), without_checksum(text.value()),
              count == 0 ? "support code for the tests" : remark_on(before.value(), after.value())});
-      if (const auto copy = former ? former->copy(file, name) : std::nullopt)
-        found.findings.notes.push_back(fmt::format("{} is a copy of {}.", *copy, file));
     }
+    if (former) add_copies(*former, before.value(), name, found.findings);
     for (const std::string& why : before.value().left_out)
       found.findings.notes.push_back("No test for " + why + ".");
   }
