@@ -182,14 +182,22 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     model.checked.open_end = std::min(model.checked.open_end, count);
   }
 
+  /// Case splits may still refute a test that the chain left open, but they ask it again in each case. A caller that grants
+  /// only a brief effort has spent its work on the first try.
+  [[nodiscard]] bool is_given_up(const Side& side) const {
+    const unsigned effort = options_.limits.effort;
+    return side.is_in_doubt && effort != 0 && effort <= 2 * kBriefEffort;
+  }
+
   /// Returns the other side if one has no input.
   Side* forced_side(Memo& memo, std::array<Side, 2>& sides) {
     for (const std::size_t i : {0U, 1U}) {
+      if (is_given_up(sides[i])) continue;
       sides[i].found = portfolio().at_once(memo, sides[i].goal());
       if (sides[i].found.form == Outcome::Form::nothing) return &sides[1 - i];
     }
     for (const std::size_t i : {0U, 1U}) {
-      if (sides[i].found.is_decided()) continue;
+      if (sides[i].found.is_decided() || is_given_up(sides[i])) continue;
       memo.cases.push_all(sides[i].cases);
       sides[i].found = portfolio().in_turns(memo, sides[i].goal(), sides[1 - i].cases);
       if (sides[i].found.form == Outcome::Form::nothing) return &sides[1 - i];

@@ -145,31 +145,52 @@ bool PartTable::solve_without_overflow(const Question& q, std::size_t sums, Part
 }
 
 bool PartTable::solve_in_integers(const Question& q, PartAnswer& answer) {
-  const Found found = integers_.solve(q, {}, &answer.core);
-  if (found.answer == Answer::sat) return fits(q, model_of(q.unknowns, found.values), answer);
-  if (found.answer != Answer::unsat) return false;
+  if (!refute_without_unneeded(q, answer.core)) {
+    const Found found = integers_.solve(q, {}, &answer.core);
+    if (found.answer != Answer::unsat) {
+      unneeded_.clear();
+      return found.answer == Answer::sat && fits(q, model_of(q.unknowns, found.values), answer);
+    }
+  }
   answer.answer = Answer::unsat;
-  if (answer.core.size() <= kLargestCoreToShrink) shrink(answer.core);
+  const std::vector<Formula> whole = answer.core;
+  if (whole.size() <= kLargestCoreToShrink) shrink(answer.core);
+  if (answer.core.size() < whole.size()) {
+    for (const Formula f : whole) unneeded_.insert(f.code());
+    for (const Formula f : answer.core) unneeded_.erase(f.code());
+  }
   return true;
+}
+
+/// The sets of one query differ in few formulas, so their cores mostly shrink by the same ones, at a query for each.
+bool PartTable::refute_without_unneeded(const Question& q, std::vector<Formula>& core) {
+  std::vector<Formula> likely = q.sent;
+  return std::erase_if(likely, [&](Formula f) { return unneeded_.contains(f.code()); }) > 1 &&
+         !likely.empty() && refute(std::move(likely), core);
+}
+
+/// Returns true, and a core, if the formulas are shown to contradict each other.
+bool PartTable::refute(std::vector<Formula> formulas, std::vector<Formula>& core) {
+  Question q;
+  q.sent = std::move(formulas);
+  q.unknowns = supports_.unknowns(q.sent, guard::yes());
+  PartAnswer guessed;
+  return !guess(q, nullptr, guessed) && integers_.solve(q, {}, &core).answer == Answer::unsat;
 }
 
 /// Drops the formulas that the contradiction does not need. One that is needed stays needed in a smaller core.
 void PartTable::shrink(std::vector<Formula>& core) {
   for (std::size_t needed = 0; needed < core.size() && core.size() > 1 && !budget_.is_expired();) {
-    Question rest;
-    rest.sent = core;
-    rest.sent.erase(rest.sent.begin() + static_cast<std::ptrdiff_t>(needed));
-    rest.unknowns = supports_.unknowns(rest.sent, guard::yes());
-    PartAnswer without;
-    if (guess(rest, nullptr, without) ||
-        integers_.solve(rest, {}, &without.core).answer != Answer::unsat) {
+    std::vector<Formula> rest = core, smaller;
+    rest.erase(rest.begin() + static_cast<std::ptrdiff_t>(needed));
+    if (!refute(std::move(rest), smaller)) {
       ++needed;
       continue;
     }
-    const auto is_kept = [&](Formula f) { return std::ranges::count(without.core, f) > 0; };
+    const auto is_kept = [&](Formula f) { return std::ranges::count(smaller, f) > 0; };
     needed =
         static_cast<std::size_t>(std::ranges::count_if(std::span(core).first(needed), is_kept));
-    core = std::move(without.core);
+    core = std::move(smaller);
   }
 }
 

@@ -8,6 +8,7 @@
 #include <span>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -56,6 +57,8 @@ class PartTable {
   bool balance(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool solve_without_overflow(const Question& q, std::size_t sums, PartAnswer& answer);
   bool solve_in_integers(const Question& q, PartAnswer& answer);
+  bool refute_without_unneeded(const Question& q, std::vector<guard::Formula>& core);
+  bool refute(std::vector<guard::Formula> formulas, std::vector<guard::Formula>& core);
   void shrink(std::vector<guard::Formula>& core);
   bool solve_in_ranges(const Question& q, std::uint64_t most_points, PartAnswer& answer);
   [[nodiscard]] std::size_t nodes_of(std::span<const guard::Formula> formulas) const;
@@ -74,6 +77,7 @@ class PartTable {
   Budget budget_;
   std::unordered_map<std::uint32_t, std::vector<Unknown>> unknowns_;  // by code
   std::unordered_map<Key, PartAnswer, HashKey> known_;                // by codes, ascending
+  std::unordered_set<std::uint32_t> unneeded_;  // by code: dropped from a recent core
   PartAnswer open_;
 };
 
