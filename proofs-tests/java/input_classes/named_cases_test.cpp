@@ -50,6 +50,26 @@ TEST(ProgramClasses, AnUnmodelledCollectionIsADoubtOnlyForCodeThatCanNoticeIt) {
   expect_open_because(found, {"may hold a view or an immutable collection"});
 }
 
+TEST(ProgramClasses, ReadingAnImmutableCollectionOrAWrapperIsNoDoubt) {
+  HS_NEEDS_JDK();
+  const auto found = checked_case("ReadOnly");
+  expect_named_verdicts(found, 17);
+  expect_open_because(found, {"may hold a view or an immutable collection"});
+}
+
+TEST(ProgramClasses, AFieldOfASingletonMayHoldTheWrapperThatACallLeft) {
+  HS_NEEDS_JDK();
+  const auto found = checked_case("Singletons");
+  expect_named_verdicts(found, 7);
+  EXPECT_EQ(std::ranges::count_if(found["unconfirmed"],
+                                  [](const nlohmann::json& defect) {
+                                    return defect.dump().find("UnsupportedOperationException") !=
+                                           std::string::npos;
+                                  }),
+            3)
+      << found["unconfirmed"].dump(1);
+}
+
 TEST(ProgramClasses, AnOwnImplementationDoesNotStandForAStoredFunctionOfTheJdk) {
   HS_NEEDS_JDK();
   const auto found = checked_case("Functions");

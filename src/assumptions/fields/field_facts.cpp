@@ -176,7 +176,7 @@ class Finder {
     });
   }
 
-  /// An input can have an unmodifiable view if it can have the collection behind the view.
+  /// An input can have an unmodifiable view if it can have the collection behind the view. A view of such a view is one too.
   void find_views(const std::string& type) {
     if (unmodelled_.empty() ||
         !is_in(type, "java/util/", "Collection List Map Set SortedMap SortedSet"))
@@ -187,7 +187,9 @@ class Finder {
       if (view.kind != Site::Kind::view || view.at.called().name != factory) return;
       if (std::ranges::count(escape_.held_by(field_.field), id) == 0) return;
       for (const SiteId source : escape_.sites(view.source))
-        if (source != kOutside && escape_.site(source).kind != Site::Kind::allocated) return;
+        if (source != kOutside && escape_.site(source).kind != Site::Kind::allocated &&
+            !unmodelled_.contains(source))
+          return;
     }
     all_.view_factory = {"java/util/Collections", factory, fmt::format("(L{0};)L{0};", type)};
   }

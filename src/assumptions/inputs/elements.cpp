@@ -53,6 +53,28 @@ bool is_immutable_site(const Site& site) {
                   "of copyOf emptyList emptySet emptyMap singleton singletonList singletonMap");
 }
 
+/// A read of the object cannot fail where that of a usual collection succeeds. A wrapper passes reads on to its source.
+bool is_readable(Escape& escape, SiteId id, std::set<SiteId>& seen) {
+  const Site& site = escape.site(id);
+  if (!seen.insert(id).second || is_immutable_site(site)) return true;
+  if (site.kind != Site::Kind::view || site.at.op() != Opcode::invokestatic ||
+      !site.at.called().name.starts_with("unmodifiable"))
+    return false;
+  return std::ranges::all_of(escape.sites(site.source), [&](SiteId source) {
+    return source == kOutside || escape.site(source).kind == Site::Kind::allocated ||
+           is_readable(escape, source, seen);
+  });
+}
+
+/// The JDK's method only goes through its last argument, and keeps at most the elements.
+bool copies_last_argument(const classfile::MethodRef& ref) {
+  if (ref.owner.name == classfile::kString) return ref.name == "join";
+  return is_in(ref.owner.name, "java/util/",
+               "Collection List Set Map ArrayList LinkedList ArrayDeque HashSet LinkedHashSet "
+               "HashMap LinkedHashMap") &&
+         is_among(ref.name, "<init> addAll putAll");
+}
+
 /// The call looks for a string or a box, which is not null, among strings or boxes. All collections give the same answer then.
 bool is_plain_lookup(const At& at, const GenericType& in) {
   const auto is_pooled = [](const GenericType& type) {
@@ -75,23 +97,45 @@ bool is_plain_lookup(const At& at, const GenericType& in) {
 /// Each function that returns a bool says whether a usual collection can stand for the unmodelled ones at these uses.
 class StandIn {
  public:
-  /// usual: an input can be this object. A view may fail in any call, since its source may have changed.
-  enum class Kind : std::uint8_t { usual, immutable, view };
+  /// usual: an input can be this object. Any other view may fail in any call, since its source may have changed.
+  enum class Kind : std::uint8_t { usual, read_only, view };
 
   StandIn(OwnCode& code, const std::set<const classfile::Method*>& readers, Kind of_elements)
       : code_(code), readers_(readers), of_elements_(of_elements) {}
 
   bool result(const At& at, const GenericType& type, Kind kind) {
-    if (!is_run(at.in) || is_plain(type.name)) return true;
-    const auto [known, is_new] = seen_.try_emplace({at.in, at.index, kind}, type);
-    if (!is_new) return is_same_type(known->second, type);
-    return at.in->flow.is_understood() && (kind == Kind::usual || casts_only_to(*at.in, type)) &&
-           std::ranges::all_of(uses_of(*at.in, static_cast<Def>(at.index)), [&](const auto& one) {
-             return one.second == 0 && use(one.first, type, kind);
-           });
+    return value(*at.in, static_cast<Def>(at.index), type, kind);
   }
 
  private:
+  bool value(const OwnMethod& m, Def def, const GenericType& type, Kind kind) {
+    if (!is_run(&m) || is_plain(type.name)) return true;
+    const auto [known, is_new] = seen_.try_emplace({&m, def, kind}, type);
+    if (!is_new) return is_same_type(known->second, type);
+    return m.flow.is_understood() && (kind == Kind::usual || casts_only_to(m, type)) &&
+           std::ranges::all_of(uses_of(m, def), [&](const auto& one) {
+             const auto& [at, word] = one;
+             return word == 0 && at.op() != Opcode::invokestatic ? use(at, type, kind)
+                                                                 : argument(at, word, type, kind);
+           });
+  }
+
+  bool argument(const At& at, std::size_t word, const GenericType& type, Kind kind) {
+    if (!is_call(at.op())) return false;
+    const Callees& callees = code_.callees(at);
+    const bool is_copied = kind != Kind::view && has_plain_elements(type) &&
+                           word + 1 == at.operands().size() && copies_last_argument(at.called());
+    return (is_copied || (callees.library.empty() && !callees.is_unknown)) &&
+           std::ranges::all_of(callees.own, [&](const OwnMethod* m) {
+             return is_run(m) ? value(*m, parameter(word), type, kind) : is_copied;
+           });
+  }
+
+  bool has_plain_elements(const GenericType& type) {
+    return !type.arguments.empty() &&
+           std::ranges::all_of(type.arguments, [&](const auto& of) { return is_plain(of.name); });
+  }
+
   static bool is_same_type(const GenericType& a, const GenericType& b) {
     return a.name == b.name && std::ranges::equal(a.arguments, b.arguments, is_same_type);
   }
@@ -125,20 +169,20 @@ class StandIn {
         std::ranges::any_of(code_.callees(at).own, [&](const OwnMethod* m) { return is_run(m); }))
       return false;
     if (is_among(ref.name, "size isEmpty hasNext") || is_plain_lookup(at, type)) return true;
-    if (kind == Kind::immutable ? !reads_in_order(type, ref) : !leaves_elements_alone(type, ref))
+    if (is_among(ref.name, "forEach stream") && has_plain_elements(type)) return true;
+    if (kind == Kind::read_only ? !reads_in_order(type, ref) : !leaves_elements_alone(type, ref))
       return false;
     const auto taken = taken_type(type, ref);
     if (!taken) return is_among(ref.name, "add addFirst addLast offer push clear containsKey");
     return result(at, *taken, name_of(*ref.type->returns) == kObject ? of_elements_ : kind);
   }
 
-  /// An immutable set or map has an order of its own, and refuses to look for null. A list has its own exception for a bad index.
+  /// A hash table of the input has any order. An immutable collection refuses to look for null, and has its own exception for a bad index.
   [[nodiscard]] bool reads_in_order(const GenericType& type,
                                     const classfile::MethodRef& ref) const {
     const auto catches = [](const classfile::Method* m) { return !m->code->handlers.empty(); };
-    return is_util(type, "List Iterator") &&
-           (is_among(ref.name, "iterator next") ||
-            (ref.name == "get" && std::ranges::none_of(readers_, catches)));
+    return is_among(ref.name, "iterator next keySet values") ||
+           (is_util(type, "List") && ref.name == "get" && std::ranges::none_of(readers_, catches));
   }
 
   bool leaves_elements_alone(const GenericType& type, const classfile::MethodRef& ref) {
@@ -149,7 +193,7 @@ class StandIn {
   OwnCode& code_;
   const std::set<const classfile::Method*>& readers_;
   const Kind of_elements_;
-  std::map<std::tuple<const OwnMethod*, std::size_t, Kind>, GenericType> seen_{};
+  std::map<std::tuple<const OwnMethod*, Def, Kind>, GenericType> seen_{};
 };
 
 /// The instruction may put an object into a container that existed before the call.
@@ -194,9 +238,9 @@ bool may_notice_unmodelled(OwnCode& code, Escape& escape, const FieldPlace& fiel
   const auto kind_of = [&](const auto& sites) {
     auto worst = StandIn::Kind::usual;
     for (const SiteId id : sites)
-      if (stored.unmodelled.contains(id))
-        worst = std::max(worst, is_immutable_site(escape.site(id)) ? StandIn::Kind::immutable
-                                                                   : StandIn::Kind::view);
+      if (std::set<SiteId> seen; stored.unmodelled.contains(id))
+        worst = std::max(
+            worst, is_readable(escape, id, seen) ? StandIn::Kind::read_only : StandIn::Kind::view);
     return worst;
   };
   const GenericType type = source_type(code.hierarchy(), field);

@@ -61,16 +61,18 @@ void EarlierCalls::add_bodies() {
 }
 
 /// The facts about the holder's class apply to it from here on, as they do to an object of the input.
-std::string EarlierCalls::assigned(const assumptions::Path& path, const std::string& value) {
+std::string EarlierCalls::assigned(const Cell& cell, const std::string& value) {
+  const assumptions::Path& path = cell.path;
   const FieldPlace place = fields_.place_of(path.back());
   const Member field = fields_.field(place);
   if (path.size() == 1) return fmt::format("({} $ {} := {}) ", field.owner, field.name, value);
+  const std::string view = cell.changed == Cell::Changed::value ? kept_.view_left_in(path) : "";
   return fmt::format(
       "(var Object holder := {0} in (if (holder instanceof {1}) (var {1} it := (cast {1} holder) "
       "in "
       "(begin (it $ {2} := {3}) {4}true)) else true)) ",
       fields_.value_at({path.begin(), path.end() - 1}), field.owner, field.name, value,
-      kept_.as_input(*place.owner));
+      view + kept_.as_input(*place.owner));
 }
 
 std::string EarlierCalls::replaced(const Cell& cell, const std::string& input) {
@@ -93,7 +95,7 @@ std::string EarlierCalls::replaced(const Cell& cell, const std::string& input) {
       "(var Object first := {} in (var Object now := {} in (if {} (begin (assume {}) {}{}true) "
       "else true))) ",
       fields_.value_at(cell.path), input, fits("first"), fits("now"), length,
-      assigned(cell.path, input));
+      assigned(cell, input));
 }
 
 /// The initial objects may be larger than any input within the bounds, so they remain a case of their own: the one in
@@ -109,7 +111,7 @@ std::string EarlierCalls::body(const std::string& of, const std::vector<Cell>& c
     const std::string input = fields_.left_by_earlier_calls(cell);
     if (is_value) {
       values += (cell.may_be_null ? "" : fmt::format("(assume ({} != null)) ", input)) +
-                assigned(cell.path, input);
+                assigned(cell, input);
       continue;
     }
     objects += replaced(cell, input);

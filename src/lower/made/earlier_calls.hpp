@@ -22,7 +22,7 @@ class EarlierCalls : Part {
   std::vector<assumptions::Cell> cells_read();
   void note_doubts();
   std::string body(const std::string& of, const std::vector<assumptions::Cell>& cells);
-  std::string assigned(const assumptions::Path& path, const std::string& value);
+  std::string assigned(const assumptions::Cell& cell, const std::string& value);
   std::string replaced(const assumptions::Cell& cell, const std::string& input);
 
   ArrayClasses& arrays_;

@@ -307,17 +307,35 @@ std::string Kept::replaced(const FieldPlace& field, const std::string& variable)
   return has_view(field) ? fmt::format("({} $ {} := true)", variable, is_replaced(field)) : "";
 }
 
-/// The input has the collection, and says whether the field holds a view of it. The JDK's factory builds that view once.
-std::string Kept::with_view(const FieldPlace& field) {
+Kept::ViewFields Kept::view_fields(const FieldPlace& field) {
   const std::string &of = field.owner->name, descriptor(field.field->descriptor);
   const std::string name =
       fmt::format("{}-of-{}", member_name(field.field->name), classes_.home(of).name);
+  return {fields_.added(of, "is-view-" + name, "Z", false),
+          fields_.added(of, fmt::format("view-{}!", name), descriptor, false)};
+}
+
+/// The holder is no object of the input, so a static field of the input says whether it has a view.
+std::string Kept::view_left_in(const assumptions::Path& cell) {
+  const FieldPlace field = fields_.place_of(cell.back());
+  if (!has_view(field)) return {};
+  const std::string& of = field.owner->name;
+  const std::string flag = fmt::format("is-view-{}-in-{}", member_name(member_of(cell).name),
+                                       classes_.home(cell[0].owner).name);
+  const auto [is_view, view] = view_fields(field);
+  const std::string input = fields_.named({"input", of, flag, "Z"});
+  return fmt::format("(it $ {} := ({} $ {})) (it $ {} := null) (it $ {} := false) ", is_view,
+                     classes_.home(of).name, input, view, is_replaced(field));
+}
+
+/// The input has the collection, and says whether the field holds a view of it. The JDK's factory builds that view once.
+std::string Kept::with_view(const FieldPlace& field) {
+  const std::string& of = field.owner->name;
   const assumptions::Factory& by = facts_.of({of, field.field}).view_factory.value();
   const Member factory =
       methods_.request(hierarchy_.method(by.owner, by.name, by.descriptor).value());
-  const std::string assumed = checked(field), is_made = made_here(*field.owner),
-                    is_view = fields_.added(of, "is-view-" + name, "Z", false),
-                    view = fields_.added(of, fmt::format("view-{}!", name), descriptor, false);
+  const std::string assumed = checked(field), is_made = made_here(*field.owner);
+  const auto [is_view, view] = view_fields(field);
   return fmt::format(
       "(begin {0} (if (or (p1 $ {1}) (p1 $ {6}) (p0 = null) (not (p1 $ {2}))) p0 else (if ((p1 $ "
       "{3}) != "

@@ -59,13 +59,20 @@ class Kept : Part {
   std::string begun(const Klass& of);
   /// Returns Javalite code after which the class's facts are assumed of the object `it`, as if it were of the input.
   std::string as_input(const Klass& of);
+  /// Returns code after which the cell, a field of the object `it`, may hold a view of its value; empty if it never has one.
+  std::string view_left_in(const assumptions::Path& cell);
   void never_captures_null(const classfile::Field& of_lambda) { captured_.insert(&of_lambda); }
 
  private:
+  struct ViewFields {
+    std::string is_view, view;
+  };
+
   std::string made_here(const Klass& of);
   std::string checked(const FieldPlace& field);
   std::string with_lambda(const FieldPlace& field, const LambdaSite& site);
   bool has_view(const FieldPlace& field);
+  ViewFields view_fields(const FieldPlace& field);
   std::string with_view(const FieldPlace& field);
   std::string is_replaced(const FieldPlace& field);
   std::string condition(const FieldPlace& field);
