@@ -249,10 +249,11 @@ TEST(JdkBorder, AnImmutableCopyHasNoNullAndRefusesWrites) {
   EXPECT_EQ(checked(list + "void m() { all.get(0); }").exit_code, 10);
   EXPECT_TRUE(is_open(list + "void m() { all.clear(); }", kUnconfirmed + ": uncaught"));
   EXPECT_TRUE(is_open(list + "void m() { all.contains(null); }", kUnconfirmed));
-  const ToolRun map = checked(
-      "private Map<Integer, String> all = Map.of(1, \"a\"); void m() { for (String s : "
-      "all.values()) s.length(); }");
-  EXPECT_EQ(map.exit_code, 5) << map.out;
+  const std::string map = "private Map<Integer, String> all = Map.of(1, \"a\"); ";
+  EXPECT_EQ(checked(map + "void m() { for (String s : all.values()) s.length(); }").exit_code, 0);
+  EXPECT_TRUE(is_open(map + "void m() { all.values().clear(); }", "an immutable collection"));
+  EXPECT_TRUE(
+      is_open(map + "void m() { all.keySet().contains(null); }", "an immutable collection"));
 }
 
 TEST(JdkBorder, ARecursionThatReadsACollectionOverflowsTheStack) {
