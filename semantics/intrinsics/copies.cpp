@@ -155,7 +155,7 @@ Returned with_tail(const Call& call) {
   if (!length) return {};
   if (head.is_open() || tail.is_open())
     return allocated(call, *length, splice.elements_from(0), splice.size());
-  const Reference old = call.reference(0);
+  Reference old = call.reference(0);
   Heap& heap = call.c.heap;
   const bool is_in_trace =
       call.c.is_deferred() && deferred::Store(call.s, call.c).has_term(old.location());
@@ -167,7 +167,6 @@ Returned with_tail(const Call& call) {
   for (const NumberTerm one : splice.elements_from(index))
     heap.put(old.location(), syntax::element_slot(index++), one);
   heap.put(old.location(), syntax::kLength, *length);
-  // NOLINTNEXTLINE(performance-no-automatic-move)
   return old;
 }
 

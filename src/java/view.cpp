@@ -174,8 +174,8 @@ JavaField JavaView::look_up(ClassId of, FieldSlot slot) const {
 const std::vector<JavaField>& JavaView::fields(ClassId of) const {
   if (const auto known = fields_.find(of); known != fields_.end()) return known->second;
   std::vector<JavaField> all;
+  all.reserve(program_[of].fields.size());
   for (std::size_t i = 0; i < program_[of].fields.size(); ++i)
-    // NOLINTNEXTLINE(performance-inefficient-vector-operation)
     all.push_back(look_up(of, FieldSlot(i)));
   if (!program_[of].is_made()) {
     // A subclass may declare a field with the name of an inherited one.

@@ -49,7 +49,7 @@ class AccessFinder {
   }
   std::vector<Origins> operands(const At& at) {
     std::vector<Origins> all;
-    // NOLINTNEXTLINE(performance-inefficient-vector-operation)
+    all.reserve(at.operands().size());
     for (std::size_t n = 0; n < at.operands().size(); ++n) all.push_back(operand(at, n));
     return all;
   }

@@ -101,8 +101,7 @@ std::optional<ForEachVariable> for_each_variable(const syntax::Program& program,
       continue;
     for (const syntax::Assign* copy : {line[i], line[i + 1]})
       if (copy->variable == variable) found.push_back({copy->value});
-    // NOLINTNEXTLINE(modernize-use-emplace)
-    if (line[i + 2]->variable == variable) found.push_back({});
+    if (line[i + 2]->variable == variable) found.emplace_back();
   }
   return found.size() == 1 ? std::optional(found[0]) : std::nullopt;
 }

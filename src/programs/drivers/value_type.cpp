@@ -69,8 +69,8 @@ std::vector<ValueType> types_of(const classfile::ClassFile& c, const classfile::
     generic.push_back(*std::move(type));
   }
   std::vector<ValueType> all;
+  all.reserve(erased.size());
   for (std::size_t i = 0; i < erased.size(); ++i)
-    // NOLINTNEXTLINE(performance-inefficient-vector-operation)
     all.push_back(generic.size() == erased.size() ? refined(erased[i], generic[i], bounds)
                                                   : erased_type(erased[i]));
   return all;

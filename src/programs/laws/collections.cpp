@@ -65,10 +65,9 @@ LawPlanner::Value LawPlanner::collection() {
     return law_call({"CollectionLaw", "size", "(Ljava/lang/Iterable;I)Z"}, {},
                     {*all, p_.invocation({own_.name, "size", "()I"}, *all, {})});
   const bool is_map = !is_a(kCollection);
-  const Expression alone =
+  Expression alone =
       is_map ? law_call({"CollectionLaw", "checkMap", "(Ljava/util/Map;)Z"}, {}, {*all})
              : law_call({"CollectionLaw", "check", "(Ljava/util/Collection;)Z"}, {}, {*all});
-  // NOLINTNEXTLINE(performance-no-automatic-move)
   if (!p_.is_sampled()) return alone;
   TypeBindings types = bindings_in(p_.api_, own_, *p_.api_.find(is_map ? kMap : kCollection));
   Compared whole{*type, *all, Planner::instantiated(types[is_map ? "K" : "E"]),
@@ -78,7 +77,6 @@ LawPlanner::Value LawPlanner::collection() {
   whole.type = kSet;
   whole.object = *set;
   builder_.add(Statement::Kind::action, compare(whole));
-  // NOLINTNEXTLINE(performance-no-automatic-move)
   return alone;
 }
 

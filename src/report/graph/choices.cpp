@@ -23,8 +23,8 @@ void GraphBuilder::translate_choices() {
   for (std::size_t i = 0; i < config_.heap.input_count(); ++i)
     if (semantics::constant_at(program_, i) != nullptr) reference(Location::input(i));
   std::vector<semantics::InputReference> all;
+  all.reserve(config_.inputs.references.size());
   for (std::size_t i = 0; i < config_.inputs.references.size(); ++i)
-    // NOLINTNEXTLINE(performance-inefficient-vector-operation)
     all.push_back(config_.inputs.references[i]);
   if (std::ranges::count(config_.history.events(), semantics::Event::Kind::join,
                          &semantics::Event::kind) == 0) {

@@ -69,7 +69,7 @@ void ValueGraph::solve(const std::function<void(CellId)>& on_values) {
 
 void ValueGraph::spread_uses() {
   std::vector<CellId> pending;
-  // NOLINTNEXTLINE(performance-inefficient-vector-operation)
+  pending.reserve(nodes_.size());
   for (std::size_t i = 0; i < nodes_.size(); ++i) pending.emplace_back(i);
   while (!pending.empty()) {
     const Node& node = nodes_[pending.back().index()];

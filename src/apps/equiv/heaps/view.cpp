@@ -58,15 +58,15 @@ std::vector<guard::Cell<ClassId>> HeapView::classes(Location l) const {
   const semantics::Object& o = object(l);
   if (!o.kind) return {{guard::yes(), o.of}};
   std::vector<guard::Cell<ClassId>> all;
+  all.reserve(o.kind->classes.size());
   for (std::uint32_t i = 0; i < o.kind->classes.size(); ++i)
-    // NOLINTNEXTLINE(performance-inefficient-vector-operation)
     all.push_back({terms().picks(o.kind->choice, i), o.kind->classes[i]});
   return all;
 }
 
 Location HeapView::only_one(ClassId of) const {
   std::vector<Location> all;
-  // NOLINTNEXTLINE(performance-inefficient-vector-operation)
+  all.reserve(heap_.input_count() + heap_.made_count());
   for (std::size_t i = 0; i < heap_.input_count(); ++i) all.push_back(Location::input(i));
   for (std::size_t i = 0; i < heap_.made_count(); ++i) all.push_back(Location::made(i));
   std::erase_if(all, [&](Location l) {
