@@ -131,7 +131,9 @@ TEST_F(JavaCage, NothingGoesOnForEver) {
                   "PrintStream p = new PrintStream(new FileOutputStream(FileDescriptor.out)); "
                   "for (int i = 0; i < 1000000; ++i) p.println(\"0 threw "
                   "java.lang.RuntimeException T.java:4\");") +
+          // The search stops at System.in. It would take gigabytes for the arrays that are meant for the JVM.
           harmful("allocate",
+                  "Object in = System.in; "
                   "List<Object> l = new ArrayList<>(); while (true) l.add(new long[1 << 20]);") +
           harmful("threads",
                   "while (true) new Thread(() -> { try { Thread.sleep(100000); } catch "
