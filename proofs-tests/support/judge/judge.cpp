@@ -63,7 +63,7 @@ class Enumerator {
       for (std::size_t i = 0; i < parameters.size(); ++i)
         if (!heap.decided.contains({kArguments, i}))
           return Undecided{{kArguments, i}, parameters[i].type.resolved};
-      const Ran ran = interpret(program_, heap, domain_, steps_);
+      const Ran ran = interpret(classes_, heap, domain_, steps_);
       found_.push_back({complete(heap), heap.decided, ran.verdict, ran.final_heap, ran.passed_cuts,
                         ran.chosen_cut});
     } catch (const Undecided& need) {

@@ -14,6 +14,7 @@ class JudgedClasses {
  public:
   explicit JudgedClasses(const syntax::Program& program);
 
+  [[nodiscard]] const syntax::Program& program() const { return program_; }
   /// An object of class c is one of class or interface `of`.
   [[nodiscard]] bool below(syntax::ClassId c, syntax::ClassId of) const;
   /// An unknown of type `declared` may be a new object of class c.

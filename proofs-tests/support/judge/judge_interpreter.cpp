@@ -100,9 +100,9 @@ InputValue Interpreter::eval(ExprId at, Locals& x) {
       program_[at].node);
 }
 
-Ran interpret(const Program& program, const Partial& heap, const Domain& domain,
+Ran interpret(const JudgedClasses& classes, const Partial& heap, const Domain& domain,
               std::size_t& steps) {
-  Interpreter interpreter(program, heap, domain, steps);
+  Interpreter interpreter(classes, heap, domain, steps);
   const Verdict v = interpreter.run();
   return {v, interpreter.final_heap(), interpreter.passed_cuts(), interpreter.chosen_cut()};
 }

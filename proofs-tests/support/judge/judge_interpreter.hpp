@@ -19,7 +19,7 @@ struct Ran {
 };
 
 /// `steps` counts the expressions of all runs.
-Ran interpret(const syntax::Program& program, const Partial& heap, const Domain& domain,
+Ran interpret(const JudgedClasses& classes, const Partial& heap, const Domain& domain,
               std::size_t& steps);
 
 }  // namespace heapsum::testing

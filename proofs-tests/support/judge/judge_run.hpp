@@ -38,11 +38,11 @@ struct Raised {
 
 class Interpreter {
  public:
-  Interpreter(const syntax::Program& program, const Partial& heap, const Domain& domain,
+  Interpreter(const JudgedClasses& classes, const Partial& heap, const Domain& domain,
               std::size_t& steps)
-      : program_(program),
-        classes_(program),
-        heap_(program, classes_, heap),
+      : program_(classes.program()),
+        classes_(classes),
+        heap_(program_, classes_, heap),
         unwind_(domain.bounds.unwind),
         independent_iterations_(domain.bounds.forced_rounds),
         cuts_to_pass_(heap.cuts_to_pass),
@@ -117,7 +117,7 @@ class Interpreter {
   InputValue check(syntax::ExprId condition, OutcomeKind failure, Locals& x);
 
   const syntax::Program& program_;
-  JudgedClasses classes_;
+  const JudgedClasses& classes_;
   JudgedHeap heap_;
   std::uint32_t unwind_, independent_iterations_;
   std::size_t cuts_to_pass_;

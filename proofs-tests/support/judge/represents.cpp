@@ -29,7 +29,7 @@ bool is_given(const semantics::InputObject& object) {
 class Reading {
  public:
   Reading(const guard::Terms& terms, const Config& c, const InputHeap& heap)
-      : terms_(terms), c_(c), heap_(heap) {}
+      : evaluator_(terms), c_(c), heap_(heap) {}
 
   /// After model(): the state with its symbolic references resolved.
   Config resolved(const syntax::Program& program) {
@@ -57,9 +57,8 @@ class Reading {
       read_symbols();
     }
     const auto model = std::make_shared<const Model>(model_);
-    guard::Evaluator evaluator(terms_);
     for (const guard::Formula f : c_.path.conjuncts())
-      if (!evaluator.holds(f, model)) return nullptr;
+      if (!evaluator_.holds(f, model)) return nullptr;
     return model;
   }
 
@@ -106,8 +105,8 @@ class Reading {
 
   /// False where the heap has something that the unknown cannot be.
   bool read(const semantics::InputReference& r) {
-    guard::Evaluator evaluator(terms_);
-    if (!evaluator.holds(r.when, std::make_shared<const Model>(model_))) return true;
+    if (!r.when.is_true() && !evaluator_.holds(r.when, std::make_shared<const Model>(model_)))
+      return true;
     const std::optional<InputValue> v = content(r);
     if (!v) return false;
     for (const bool some_object : {false, true})
@@ -145,7 +144,7 @@ class Reading {
     return static_cast<std::uint32_t>(at - classes.begin());
   }
 
-  const guard::Terms& terms_;
+  guard::Evaluator evaluator_;
   const Config& c_;
   const InputHeap& heap_;
   std::map<Location, ObjectIndex> object_of_;

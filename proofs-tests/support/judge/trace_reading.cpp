@@ -43,7 +43,7 @@ class TraceReading {
   [[nodiscard]] guard::ModelPtr model() const {
     return std::make_shared<const guard::Model>(model_);
   }
-  bool holds(guard::Formula f) { return guard::Evaluator(machine_.terms()).holds(f, model()); }
+  bool holds(guard::Formula f) { return f.is_true() || evaluator_.holds(f, model()); }
 
   void read_parameters() {
     std::size_t bools = 0, numbers = 0;
@@ -136,7 +136,7 @@ class TraceReading {
 
   std::int64_t number_at(const guard::Place& at) {
     if (const auto* value = written(at))
-      return guard::Evaluator(machine_.terms()).value(std::get<guard::NumberTerm>(*value), model());
+      return evaluator_.value(std::get<guard::NumberTerm>(*value), model());
     const auto* given = at_entry<std::int64_t>(at);
     return given != nullptr ? *given : 0;
   }
@@ -158,6 +158,7 @@ class TraceReading {
   std::map<Location, std::uint32_t> depths_{{Location::null(), 0}};
   std::map<syntax::ClassId, std::uint32_t> counts_;
   guard::Model model_;
+  guard::Evaluator evaluator_{machine_.terms()};
 };
 
 }  // namespace
