@@ -38,17 +38,16 @@ function(add_test_objects name level)
   if(CMAKE_UNITY_BUILD)
     target_precompile_headers(${name} REUSE_FROM test_pch_${level})
   endif()
+  # Each unit instantiates the same library templates again, so a kind of test has only two: the core's files, and the others.
   foreach(source IN LISTS ARGN)
-    get_filename_component(folder ${source} DIRECTORY)
-    file(RELATIVE_PATH folder ${CMAKE_CURRENT_SOURCE_DIR} ${folder})
-    # Each unit instantiates the same library templates again, so the subfolders of a kind of test are one unit.
-    string(REGEX REPLACE "^(support|unit|laws|theorems|papers|cli|java)/.*" "\\1_subfolders" unit ${folder})
-    string(REGEX REPLACE "^(browser|install|fuzz)$" "cli" unit ${unit})
     file(RELATIVE_PATH path ${CMAKE_CURRENT_SOURCE_DIR} ${source})
-    if(path MATCHES "^(${later_patterns})")
-      string(REGEX REPLACE "[/_].*" "" unit ${unit})
-    elseif(path MATCHES "^(${core_patterns})")
-      string(PREPEND unit core_)
+    set(unit full)
+    if(path MATCHES "^(${core_patterns})" AND NOT path MATCHES "^(${later_patterns})")
+      set(unit core)
+      # The helpers in these folders have no namespaces of their own, and their names would clash with those in the others.
+      if(path MATCHES "^(support|rules/steps)/[^/]*$")
+        set(unit core_helpers)
+      endif()
     endif()
     set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
   endforeach()
@@ -70,8 +69,10 @@ add_test_objects(test_support O1 ${support})
 # Its Type and Variable are Java's, and those of the files beside it are Javalite's.
 set_source_files_properties(support/generate/java_maker.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # The one file that knows where the tree is, so that the compiler cache serves all others to every checkout.
-set_source_files_properties(support/tool_run.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_DEFINITIONS
-  "HEAPSUM_ROOT=\"${PROJECT_SOURCE_DIR}\";HEAPSUM_BINARY=\"${PROJECT_BINARY_DIR}/heapsum\"")
+set(javac_archive ${CMAKE_CURRENT_BINARY_DIR}/javac.jsa)
+set_source_files_properties(support/tool_run.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_property(SOURCE support/tool_run.cpp PROPERTY COMPILE_DEFINITIONS "HEAPSUM_ROOT=\"${PROJECT_SOURCE_DIR}\""
+  "HEAPSUM_BINARY=\"${PROJECT_BINARY_DIR}/heapsum\"" "HEAPSUM_JAVAC_ARCHIVE=\"${javac_archive}\"")
 
 # These laws are about templates, whose code is in the test's object file. The sanitizers must see that file.
 file(GLOB template_laws laws/persistent_vector_test.cpp laws/sparse_table_test.cpp laws/index_table_test.cpp)
@@ -101,6 +102,14 @@ include(core.cmake)
 if(NOT HEAPSUM_FULL)
   return()
 endif()
+
+# A class data archive saves a third of each javac that a test starts. Where the JVM cannot write one, the tests go without it.
+file(GLOB archive_sample ${PROJECT_SOURCE_DIR}/examples/java/*.java)
+add_custom_command(OUTPUT ${javac_archive}
+  COMMAND ${HEAPSUM_JAVAC} -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-XX:ArchiveClassesAtExit=${javac_archive} -J-Xlog:disable
+          -g -encoding UTF-8 -d javac_sample ${archive_sample} > javac_sample.log 2>&1 || true
+  DEPENDS ${HEAPSUM_JAVAC} COMMENT "Archiving the classes of javac")
+add_custom_target(javac_archive DEPENDS ${javac_archive})
 
 # add_tests(TARGET VARIANT BINARY_TARGET KINDS...): an executable of each kind in the build's folder TARGET, and the list of their cases
 # for CTest. The linker keeps the first copy of an inline function, so the tests' own objects come last.
@@ -139,7 +148,7 @@ function(add_tests target variant binary)
     string(APPEND lists "include(${kind}.cmake OPTIONAL)\n")
   endforeach()
   add_custom_target(${target}_listed)
-  add_dependencies(${target}_listed ${targets})
+  add_dependencies(${target}_listed ${targets} javac_archive)
   add_custom_target(${target})
   add_dependencies(${target} ${target}_listed heapsum_library coq_model)
   file(CONFIGURE OUTPUT ${folder}/CTestTestfile.cmake CONTENT "${lists}")

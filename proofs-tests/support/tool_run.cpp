@@ -59,7 +59,7 @@ constexpr const char* kAwait =
     R"sh(kill -0 $! 2> /dev/null || return; sleep 0.02; done; }; )sh";
 
 std::string javac_function() {
-  return "javac() { command javac" + short_jvm_options("-J") + R"( "$@"; }; )";
+  return "javac() { command javac" + javac_options() + R"( "$@"; }; )";
 }
 
 /// Runs a program with its standard streams in files, so that no pipe can fill up. It is interrupted when its standard
@@ -131,6 +131,14 @@ std::string short_jvm_options(const std::string& prefix) {
   for (const char* option : {"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData",
                              "-XX:CompileThresholdScaling=5"})
     options.append(" ").append(prefix).append(option);
+  return options;
+}
+
+std::string javac_options() {
+  std::string options = short_jvm_options("-J");
+  // Another JDK than that of the build starts without the archive, and its warning would look like a message of javac.
+  if (std::filesystem::exists(HEAPSUM_JAVAC_ARCHIVE))
+    options += " -J-XX:SharedArchiveFile=" HEAPSUM_JAVAC_ARCHIVE " -J-Xlog:disable";
   return options;
 }
 

@@ -28,8 +28,10 @@ ToolRun heapsum_interrupted(std::vector<std::string> arguments, const std::strin
 /// when N lines of the file match (one by default), or fails when the last background job has ended before that.
 ToolRun shell(const std::string& line);
 
-/// Options that halve the time of a short-lived JVM, each after a space and the prefix. `javac` in a shell line has them.
+/// Options that halve the time of a short-lived JVM, each after a space and the prefix.
 std::string short_jvm_options(const std::string& prefix);
+/// Those options, and the build's class data archive of javac. `javac` in a shell line has them.
+std::string javac_options();
 /// `run PROGRAM --format json MORE`, parsed. Fails the test if it does not end with 0.
 nlohmann::json findings(const std::string& program, std::vector<std::string> more = {});
 

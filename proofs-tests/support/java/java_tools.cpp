@@ -22,6 +22,7 @@ std::string jdk_home() {
 }
 
 std::string jdk_tool(const std::string& name) {
+  if (name == "javac") return jdk_home() + "/bin/javac" + javac_options();
   return jdk_home() + "/bin/" + name + short_jvm_options(name == "java" ? "" : "-J");
 }
 
