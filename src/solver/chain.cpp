@@ -34,6 +34,7 @@ class Chain : public Solver {
       : terms_(&terms), limits_(limits), supports_(terms), trail_(supports_), arithmetic_(terms) {}
 
   Trail& trail() { return trail_; }
+  Supports& supports() { return supports_; }
   void add(LayerPtr layer, std::uint64_t Stats::*answered = nullptr,
            double Stats::*seconds = nullptr) {
     steps_.push_back({std::move(layer), answered, seconds});
@@ -236,6 +237,8 @@ std::unique_ptr<Solver> make_chain(const Terms& terms, const ChainOptions& o) {
   Trail& trail = chain->trail();
   chain->add(syntactic_layer(terms, trail), &Stats::syntactic);
   if (o.table_rows > 0) chain->add_table(o);
+  if (o.table_rows == 0 && o.sat && o.reuse_models)
+    chain->add(order_layer(terms, chain->supports()), &Stats::model);
   auto models = o.reuse_models ? std::make_unique<ModelPool>(terms) : nullptr;
   ModelPool* const pool = models.get();
   if (models) chain->add(std::move(models), &Stats::model);

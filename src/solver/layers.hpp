@@ -17,6 +17,7 @@ class ModelPool;
 using LayerPtr = std::unique_ptr<Layer>;
 
 LayerPtr syntactic_layer(const guard::Terms& terms, Trail& trail);
+LayerPtr order_layer(const guard::Terms& terms, Supports& supports);
 LayerPtr propagation_layer(const guard::Terms& terms, const ChainOptions& options);
 LayerPtr further_models_layer(ModelPool& pool);
 LayerPtr slice_layer(Trail& trail);

@@ -57,8 +57,9 @@ Step::Decided Step::decide_on_trace(Config& c, Formula f, Event event) const {
     go_on_as(*this, decided.other.emplace(c), std::move(fails), std::move(other));
   }
   // A test that perhaps only the bounds force is shown, so that the printed path holds of larger inputs too.
+  // The newest literal is that test, or a forced alias that implies it.
   if (!event.forced || (side.trace.newest != before.newest && !c.heaps_left_out.is_false()))
-    event.added = event.result ? f : !f;
+    event.added = std::get<guard::Literal>(side.trace.newest->entry).formula;
   go_on_as(*this, c, std::move(side), std::move(event));
   return decided;
 }

@@ -54,9 +54,22 @@ Why Branches::list_writes(const Split& split, std::vector<Branch>& branches) con
       branches[begin] = w;
       return why | same;
     }
-    branches.push_back(w);
+    if (!cannot_meet(split, w, why)) branches.push_back(w);
   }
   return why;
+}
+
+/// True if the write has another base than the read, or a value that the read is known not to yield.
+bool Branches::cannot_meet(const Split& split, WriteId w, Why& why) const {
+  const auto differ = [&](TermId a, TermId b, Why links) {
+    const TermId x = c_.find(a, links), y = c_.find(b, links);
+    if (x == y || !c_.differ_in_content(x, y, links)) return false;
+    why |= links;
+    return true;
+  };
+  return differ(split.term, ws_.view.base_of(w), 0) ||
+         (split.cause != kNullTerm && differ(split.cause, std::get<TermId>(ws_.view.write(w).value),
+                                             ws_.why[split.cause].position));
 }
 
 Why Branches::list_aliases(const Split& split, std::vector<Branch>& branches) const {
@@ -66,7 +79,7 @@ Why Branches::list_aliases(const Split& split, std::vector<Branch>& branches) co
     if (!can_be_deep(y, split)) continue;
     if (!c_.is_representative(y)) {
       why |= ws_.why[y].link;
-    } else if (y == split.term || !c_.are_apart(y, split.term, why)) {
+    } else if (y == split.term || !c_.differ_in_content(y, split.term, why)) {
       branches.push_back(y);
     }
   }

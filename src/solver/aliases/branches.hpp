@@ -28,6 +28,7 @@ class Branches {
  private:
   Why list_writes(const Split& split, std::vector<Branch>& branches) const;
   Why list_aliases(const Split& split, std::vector<Branch>& branches) const;
+  bool cannot_meet(const Split& split, WriteId w, Why& why) const;
   [[nodiscard]] bool can_be_deep(TermId y, const Split& split) const;
   [[nodiscard]] bool is_liked(const Split& split, Branch branch) const;
   bool meet(const Split& split, WriteId hit, Why level);

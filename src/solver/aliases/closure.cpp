@@ -114,7 +114,7 @@ bool Closure::propagate() {
 
 /// The later class y joins x.
 bool Closure::unite(TermId x, TermId y, Why why) {
-  if (are_apart(x, y, why)) return ws_.fail(why);
+  if (are_apart(x, y, why) || ws_.orders.are_apart(x, y)) return ws_.fail(why);
   ws_.work += 4;
   Node& later = nodes_.edit(y);
   ws_.set(later.parent, x);

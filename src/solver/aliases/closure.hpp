@@ -94,6 +94,8 @@ class Closure {
   }
   /// Requires two different representatives.
   bool are_apart(TermId x, TermId y, Why& why) const;
+  /// The same, but it also looks at the order of their numbers and at their fields. It is much cheaper than a merge that fails.
+  bool differ_in_content(TermId x, TermId y, Why& why) const;
   /// Returns the newest write from `w` down to `last`, exclusive, that may be to the representative x; else `last`.
   WriteId next_hit(TermId x, WriteId w, WriteId last, Why& why) const;
 

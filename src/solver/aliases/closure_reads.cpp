@@ -35,6 +35,26 @@ WriteId Closure::next_hit(TermId x, WriteId w, WriteId last, Why& why) const {
   return last;
 }
 
+/// Congruence backwards:   s.f ≠ t.f ⇒ s ≠ t
+bool Closure::differ_in_content(TermId x, TermId y, Why& why) const {
+  const auto differ = [&](TermId a, TermId b) {
+    return a != b && (are_apart(a, b, why) || ws_.orders.are_apart(a, b));
+  };
+  if (differ(x, y)) return true;
+  for (TermId a = nodes_[x].first_read; a != kNullTerm; a = nodes_[a].next_read)
+    for (TermId b = nodes_[y].first_read; b != kNullTerm; b = nodes_[b].next_read) {
+      const guard::Place &of_a = ws_.view.terms[a].place, &of_b = ws_.view.terms[b].place;
+      if (of_a.access->field != of_b.access->field) continue;
+      Why links = ws_.why[a].position | ws_.why[b].position;
+      if (!differ(find(a, links), find(b, links))) break;
+      find(of_a.base, links);
+      find(of_b.base, links);
+      why |= links;
+      return true;
+    }
+  return false;
+}
+
 /// The usual reasons why x differs from the bases of w and all writes before it, seen without a walk over the log.
 bool Closure::misses_all(TermId x, WriteId w, Why& why) const {
   if (is_fresh(x) && ws_.view.of_write[w - 1].newest_base < x) {

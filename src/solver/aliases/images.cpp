@@ -66,13 +66,48 @@ Formula Images::condition(std::uint32_t test) const {
   return (*ws_.view.terms[select].cases)[(*c_)[select].position].guard;
 }
 
+/// Most tests compare symbols and literals, and need none of the tables of a substitution.
+Formula Images::image_of(Formula f, Basis& rests_on) {
+  constexpr std::uint64_t kWorkOfNode = 3;
+  ws_.work += 2;
+  if (f.is_constant()) return f;
+  if (const guard::FormulaNode n = terms_.node(f); guard::compares(n.kind)) {
+    const std::optional<guard::NumberTerm> left = image_of_leaf(n.left, rests_on);
+    if (const auto right = left ? image_of_leaf(n.right, rests_on) : std::nullopt) {
+      ws_.work += 2 * kWorkOfNode;
+      if (*left == n.left && *right == n.right) return f;
+      const Formula now = substitute_.comparison(n.kind, *left, *right);
+      return f.negated() ? !now : now;
+    }
+  }
+  const std::uint64_t work = substitute_.work();
+  const Formula now = substitute_(f);
+  ws_.work += kWorkOfNode * (substitute_.work() - work);
+  rests_on = basis({false, f.node()});
+  return now;
+}
+
+/// Returns nothing unless the term and each written value that it stands for are symbols or literals.
+std::optional<guard::NumberTerm> Images::image_of_leaf(guard::NumberTerm t, Basis& rests_on) const {
+  constexpr int kMostCopies = 4;  // a longer chain of copies needs the memory of a substitution
+  for (int copies = 0; !t.is_literal(); ++copies) {
+    const guard::NumberNode& node = terms_.node(t);
+    if (node.kind != guard::NumberKind::symbol || copies == kMostCopies) return std::nullopt;
+    const guard::Symbol& symbol = *ws_.view.numbers[node.symbol];
+    if (symbol.form != guard::Symbol::Form::read) break;
+    const Reading reading = read_field(symbol);
+    rests_on.add(basis_of(reading, symbol, 2 * node.symbol + 1));
+    t = std::get<guard::NumberTerm>(reading.image.value);
+    if (reading.image.is_final) break;
+  }
+  return t;
+}
+
 bool Images::renew_one(Closure& c, std::uint32_t test, std::vector<std::uint32_t>& changed) {
   const guard::TraceView::Test& original = ws_.view.tests[test];
   const Formula before = condition(test);
-  const std::uint64_t work = substitute_.work();
-  const Formula now = substitute_(before);
-  ws_.work += 2 + 3 * (substitute_.work() - work);
-  Basis rests_on = before.is_constant() ? Basis{} : basis({false, before.node()});
+  Basis rests_on;
+  const Formula now = image_of(before, rests_on);
   if (original.select != kNullTerm) rests_on.why |= ws_.why[original.select].position;
   if (now.is_false()) return ws_.fail(rests_on.why);
   // What is true stays true, unless it stands for a guard that is yet to be chosen.
@@ -161,18 +196,23 @@ Images::Basis& Images::basis(guard::NodeRef n) {
   return all[n.index];
 }
 
+Images::Basis Images::basis_of(const Reading& reading, const guard::Symbol& symbol,
+                               std::uint32_t code) {
+  Basis own{.why = reading.why, .classes = reading.classes};
+  if (!reading.is_open) return own;
+  const TermId about = symbol.form == guard::Symbol::Form::read ? symbol.place.base : symbol.fact.a;
+  own.oldest = own.newest = std::uint64_t{about} << 32U | code;
+  return own;
+}
+
 /// A written value has symbols of its own. The substitution asks again once it has their images.
 guard::Substitution::Image Images::replace(guard::NodeRef n) {
   const guard::Symbol& symbol = *ws_.view.symbol_at(n);
   const Reading reading = read(symbol);
-  Basis own{.why = reading.why, .classes = reading.classes, .round = round_};
-  if (reading.is_open) {
-    const TermId about =
-        symbol.form == guard::Symbol::Form::read ? symbol.place.base : symbol.fact.a;
-    const std::uint32_t code =
-        n.is_number ? 2 * terms_.number_node(n.index).symbol + 1 : 2 * terms_.node(n.index).a;
-    own.oldest = own.newest = std::uint64_t{about} << 32U | code;
-  }
+  Basis own = basis_of(
+      reading, symbol,
+      n.is_number ? 2 * terms_.number_node(n.index).symbol + 1 : 2 * terms_.node(n.index).a);
+  own.round = round_;
   if (const auto value = reading.image.is_final ? std::nullopt : node_of(reading.image.value))
     own.add(basis(*value));
   basis(n) = own;

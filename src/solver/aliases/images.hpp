@@ -6,6 +6,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include <heapsum/guard/trace/oracle.hpp>
@@ -51,6 +52,9 @@ class Images {
   void start(const Closure& c);
   bool renew_stale(Closure& c, std::vector<std::uint32_t>& changed);
   bool renew_one(Closure& c, std::uint32_t test, std::vector<std::uint32_t>& changed);
+  Formula image_of(Formula f, Basis& rests_on);
+  std::optional<guard::NumberTerm> image_of_leaf(guard::NumberTerm t, Basis& rests_on) const;
+  static Basis basis_of(const Reading& reading, const guard::Symbol& symbol, std::uint32_t code);
   [[nodiscard]] Formula condition(std::uint32_t test) const;
   [[nodiscard]] Split split_of(std::uint32_t code) const;
 

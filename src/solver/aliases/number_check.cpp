@@ -11,18 +11,52 @@ using guard::SymbolMask;
 
 bool NumberCheck::check(Closure& c) {
   changed_.clear();
-  const Answer answer = images.renew(c, changed_) ? solve_changed_sets(c) : Answer::unsat;
+  const Answer answer = images.renew(c, changed_) ? solve_changed(c) : Answer::unsat;
   ws_.set(c.checked.is_unverified, answer == Answer::sat ? 0U : 1U);
   return answer != Answer::unsat;
 }
 
-Answer NumberCheck::solve_changed_sets(const Closure& c) {
+Answer NumberCheck::solve_changed(const Closure& c) {
   if (c.checked.is_unverified != 0) {
     changed_.clear();
     for (std::uint32_t test = 0; test < c.checked.count; ++test) changed_.push_back(test);
   }
   if (changed_.empty() || c.checked.altered == Checked::kEndOfList) return Answer::sat;
+  OrderClosure& orders = ws_.orders.of_tests();
+  const OrderClosure::Mark before = orders.mark();
+  const Answer answer =
+      add_altered_orders(c, orders) ? solve_changed_sets(c, orders) : Answer::unsat;
+  orders.undo(before);
+  return answer;
+}
+
+/// Returns false on a conflict. The tests hold in every case, so only the images on the cycle have reasons.
+bool NumberCheck::add_altered_orders(const Closure& c, OrderClosure& orders) {
+  edges_.clear();
+  undecided_ = ws_.orders.undecided();
+  for (std::uint32_t test = c.checked.altered; test != Checked::kEndOfList;
+       test = c.images[test].next_altered) {
+    // The list may name the place of a goal that was taken back.
+    if (test >= c.checked.count) continue;
+    ++ws_.work;
+    const Image& image = c.images[test];
+    const std::optional<OrderClosure::Sides> sides = orders.add(image.formula());
+    if (!sides || !orders.are_symbols(*sides)) undecided_ |= image.symbols;
+    if (!sides) continue;
+    edges_.emplace_back(sides->both(), ws_.why_of_test[test]);
+    const OrderClosure::Set cycle = orders.refuting_cycle(sides->left);
+    if (cycle == 0) continue;
+    Why why = 0;
+    for (const auto& [nodes, reasons] : edges_) why |= (nodes & ~cycle) == 0 ? reasons : 0;
+    return ws_.fail(why);
+  }
+  return true;
+}
+
+Answer NumberCheck::solve_changed_sets(const Closure& c, const OrderClosure& orders) {
+  if (undecided_ == 0) return Answer::sat;
   list_conjuncts(c);
+  const auto is_order = [&](const Conjunct& one) { return orders.has_symbols_of(one.formula); };
   const auto is_altered = [&](const Conjunct& one) {
     return one.formula != ws_.view.tests[one.test].formula;
   };
@@ -34,11 +68,12 @@ Answer NumberCheck::solve_changed_sets(const Closure& c) {
     if ((seed & ~done) == 0) continue;
     const SymbolMask symbols = connected(seed);
     done |= symbols;
-    if (std::ranges::none_of(conjuncts_, [&](const Conjunct& one) {
+    if ((symbols & undecided_) == 0 || std::ranges::none_of(conjuncts_, [&](const Conjunct& one) {
           return (one.symbols & symbols) != 0 && is_altered(one);
         }))
       continue;
-    const Answer answer = select_set(symbols) ? solve_set() : Answer::unsat;
+    if (!select_set(symbols)) return Answer::unsat;
+    const Answer answer = std::ranges::all_of(set_, is_order) ? Answer::sat : solve_set();
     if (answer == Answer::unsat) return answer;
     if (answer == Answer::unknown) all = answer;
   }
@@ -47,13 +82,9 @@ Answer NumberCheck::solve_changed_sets(const Closure& c) {
 
 void NumberCheck::list_conjuncts(const Closure& c) {
   conjuncts_.clear();
-  const auto add = [&](std::uint32_t test) {
+  for (std::uint32_t test = 0; test < c.checked.count; ++test)
     if (const Image& image = c.images[test]; image.symbols != 0)
       conjuncts_.push_back({image.formula(), image.symbols, test});
-  };
-  const std::span<const std::uint32_t> related = related_.of(c, changed_);
-  std::ranges::for_each(related, add);
-  for (std::uint32_t test = 0; related.empty() && test < c.checked.count; ++test) add(test);
   ws_.work += conjuncts_.size() / 2;
 }
 
@@ -83,15 +114,6 @@ bool NumberCheck::select_set(SymbolMask symbols) {
 }
 
 Answer NumberCheck::solve_set() {
-  orders_.begin();
-  if (std::ranges::all_of(set_, [&](const Conjunct& one) {
-        return orders_.add(one.formula, ws_.why_of_test[one.test]);
-      })) {
-    ws_.work += 2 * set_.size();
-    const std::optional<Why> why = orders_.conflict();
-    if (why) ws_.fail(*why);
-    return why ? Answer::unsat : Answer::sat;
-  }
   conjunctions_.begin();
   Answer answer = Answer::sat;
   Why why = 0;

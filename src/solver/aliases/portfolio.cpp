@@ -13,7 +13,8 @@ Portfolio::Portfolio(Workspace& ws, guard::Terms& terms, const ChainOptions& opt
       chain_(make_chain(terms, options)),
       numbers_(ws, terms, *chain_),
       search_(ws, numbers_, options.limits),
-      sweep_(ws, search_, options.limits) {}
+      sweep_(ws, search_, options.limits),
+      arithmetic_(terms) {}
 
 Outcome Portfolio::counted(std::uint64_t Stats::*stage, Outcome found) {
   ++stats_.queries;
@@ -87,6 +88,13 @@ Outcome Portfolio::relaxed(Memo& memo, const Goal& goal, std::uint64_t work) {
   const Relaxed query =
       relaxed_query(ws_, terms_, {*memo.root, goal}, std::min(work / kWorkOfNode, kMostNodes));
   if (query.formula.is_true()) return {};
+  // Arithmetic may go to Z3, which then uses up its turn. So it waits until the splits have cost as much as that turn.
+  const std::uint64_t turn = limits_.effort == 0
+                                 ? kLeastEffort
+                                 : std::min<std::uint64_t>(kLeastEffort, limits_.effort / 4);
+  if (work < turn * kWorkOfEffort * kWorkOfUnit &&
+      arithmetic_.needed(query.formula) == Reasoning::arithmetic)
+    return {};
   for (const Formula f : {query.formula, terms_.both(query.formula, query.congruence)}) {
     const guard::Verdict verdict =
         ask_learner(f, static_cast<unsigned>(kLeastEffort + work / kWorkOfLearnerEffort));

@@ -10,6 +10,7 @@
 #include <heapsum/solver/chain.hpp>
 
 #include "aliases/sweep.hpp"
+#include "sat/arithmetic.hpp"
 
 namespace heapsum::solver::aliases {
 
@@ -60,6 +61,7 @@ class Portfolio {
   NumberCheck numbers_;
   ModelSearch search_;
   Sweep sweep_;
+  Arithmetic arithmetic_;
   Stats stats_;
   std::unique_ptr<Solver> learner_;  // the chain for relaxations
   unsigned effort_of_learner_ = 0;

@@ -110,11 +110,28 @@ Split Sweep::lasting_split(Closure& c) {
 /// Returns false if the case stays whole. Else its parts are on the list.
 bool Sweep::split(ClosurePtr& c, CaseList& cases) {
   if (!has_room()) return false;
-  const Split split = lasting_split(own(c));
-  if (!split || split.is_conflict()) return split.is_conflict();
-  search_.count(split);
-  take_branches(c, {split}, cases);
-  return true;
+  for (Split split = lasting_split(own(c)); split; split = lasting_split(*c)) {
+    if (split.is_conflict()) return true;
+    search_.count(split);
+    if (ws_.view.writes.size() > 4 * kFewBranches) return take_branches(c, {split}, cases), true;
+    listed_.clear();
+    search_.branches(*c).list(split, listed_);
+    // A split with one branch is not a choice, so the case takes it without a copy.
+    if (listed_.size() != 1) return take_listed(c, split, cases), true;
+    if (!search_.branches(*c).take(split, listed_[0], 0)) return true;
+  }
+  return false;
+}
+
+void Sweep::take_listed(const ClosurePtr& parent, const Split& split, CaseList& cases) {
+  if (listed_.size() > kFewBranches)
+    return take_branches(parent,
+                         {.split = split,
+                          .listed = Counted<std::vector<Branch>>::make(listed_),
+                          .left = listed_.size()},
+                         cases);
+  for (const Branch branch : listed_)
+    if (ClosurePtr next = child(*parent, split, branch)) cases.push({std::move(next)});
 }
 
 /// Of many branches only the next one with an input becomes a case. A satisfiable query mostly needs no other.

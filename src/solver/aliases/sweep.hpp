@@ -67,6 +67,7 @@ class Sweep {
   bool follows_from_afar(Case& c, CaseList& cases);
   bool is_alive(ClosurePtr& c);
   bool split(ClosurePtr& c, CaseList& cases);
+  void take_listed(const ClosurePtr& parent, const Split& split, CaseList& cases);
   void take_branches(const ClosurePtr& parent, Case::Rest rest, CaseList& cases);
   ClosurePtr child(Closure& parent, const Split& split, Branch branch);
   Split lasting_split(Closure& c);
@@ -74,6 +75,7 @@ class Sweep {
 
   Workspace& ws_;
   ModelSearch& search_;
+  std::vector<Branch> listed_;  // of the split at hand
   std::uint64_t swept_ = 0, refined_ = 0;
   std::uint64_t repeated_ = 0;  // the work of searching whole cases again
   // NOLINTNEXTLINE(modernize-use-default-member-init): the default is private to sweep.cpp

@@ -2,6 +2,8 @@
 // The queries of guard::TraceOracle as goals for the portfolio.
 #include <heapsum/solver/traces.hpp>
 
+#include <bit>
+
 #include "aliases/portfolio.hpp"
 #include "grace.hpp"
 
@@ -55,7 +57,12 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     return root.next_hit(root.find(t), w, kAtEntry, why);
   }
   bool contradicts(Trace& trace, std::span<const Fact> facts) override {
-    return portfolio().refutes(memo_of(trace), {facts});
+    Memo& memo = memo_of(trace);
+    if (facts.size() == 1 && facts[0].form == Fact::Form::same) {
+      const TermId x = memo.root->find(facts[0].a), y = memo.root->find(facts[0].b);
+      if (Why why = 0; x != y && memo.root->differ_in_content(x, y, why)) return true;
+    }
+    return portfolio().refutes(memo, {facts});
   }
 
   std::array<Branch, 2> decide(Trace trace, const Path& path, Formula f) override {
@@ -78,7 +85,11 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     if (Side* side = forced_side(memo, sides)) {
       std::get<Literal>(side->trace.newest->entry).role = Literal::Role::forced;
       if (side->found.model) forget_goal(own(side->found.model));
-      return only(side->formula == f, branch(*side, std::move(trace.memo), Answer::sat));
+      Branch one = branch(*side, std::move(trace.memo), Answer::sat);
+      if (side->fact && side->fact->form == Fact::Form::apart && side->fact->b == kNullTerm &&
+          one.answer == Answer::sat && is_far_beyond_k(side->fact->a))
+        state_forced_alias(one.trace, side->fact->a);
+      return only(side->formula == f, std::move(one));
     }
     portfolio().before_fork(memo);
     std::shared_ptr<void> copy = std::make_shared<Memo>(memo);
@@ -173,6 +184,37 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     Memo& memo = *static_cast<Memo*>(trace.memo.get());
     while (!bring_up(memo.root)) memo.is_contradictory = true;
     return memo;
+  }
+
+  /// True at 4, 8, 16 … fields beyond k. A walk that gets there is on a cycle, and a long one pays for few tries.
+  [[nodiscard]] bool is_far_beyond_k(TermId t) const {
+    const std::uint32_t depth = ws_.view.of_term[t].deepest, k = ws_.view.signature.k;
+    return depth > k && depth - k >= 4 && std::has_single_bit(depth - k);
+  }
+
+  /// Appends t = y for the oldest y that is not null, and equals t on every input. A walk around a cycle then meets known terms, and asks nothing.
+  /// Models only rule candidates out, and an exact query confirms one, so the result does not depend on earlier queries.
+  void state_forced_alias(Trace& trace, TermId t) {
+    if (!memo_of(trace).root->is_representative(t)) return;
+    ClosurePtr model = portfolio().solve(memo_of(trace), {}).model;
+    for (TermId y = 1; model && y < t; ++y) {
+      if (model->find(y) != model->find(t) || ws_.kinds.overlap(kinds(trace, y), kOnlyNull))
+        continue;
+      Trace longer = trace;
+      const Formula atom = terms_.symbol(guard::BoolSymbol(ws_.view.bools.size()));
+      ws_.view.append(longer, guard::Symbol{.form = guard::Symbol::Form::atom,
+                                            .value = atom,
+                                            .fact = {Fact::Form::same, t, y}});
+      const std::array apart{Fact{Fact::Form::apart, t, y}};
+      Outcome found = portfolio().solve(memo_of(longer), {apart});
+      if (found.form == Outcome::Form::nothing) {
+        ws_.view.append(longer, Literal{atom, Literal::Role::forced});
+        trace = std::move(longer);
+        return;
+      }
+      model = std::move(found.model);
+      ws_.view.follow(trace);
+    }
   }
 
   /// The view does not list a forced test, so a model of it must not count it.

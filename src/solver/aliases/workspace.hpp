@@ -11,6 +11,7 @@
 #include <heapsum/guard/trace/view.hpp>
 
 #include "aliases/mark_set.hpp"
+#include "aliases/trace_orders.hpp"
 
 namespace heapsum::solver::aliases {
 
@@ -46,7 +47,8 @@ class Workspace {
     bool was_trailed;
   };
 
-  explicit Workspace(const guard::Terms& terms) : view(terms), kinds(view.signature.kinds) {}
+  explicit Workspace(const guard::Terms& terms)
+      : view(terms), kinds(view.signature.kinds), orders(terms, view) {}
 
   /// Sizes the reasons for the view, and for one more test. The trail points into them, so they stay as they are in a search.
   void make_room() {
@@ -98,6 +100,7 @@ class Workspace {
 
   guard::TraceView view;
   guard::KindTable& kinds;
+  TraceOrders orders;
   std::vector<Reasons> why;      // by term
   std::vector<Why> why_of_test;  // by test: the reasons for its image
   std::vector<Equation> pending;

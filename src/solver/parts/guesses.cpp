@@ -64,7 +64,10 @@ void Guesses::read_literals(const guard::Terms& terms) {
   const auto visit = [&](guard::NodeRef n) {
     seen.insert(key(n));
     const auto look_at = [&](NumberTerm t) {
-      if (t.is_literal()) add_literal(t);
+      if (t.is_literal()) return add_literal(t);
+      if (n.is_number && terms.number_node(n.index).kind == guard::NumberKind::bit_and &&
+          terms.node(t).kind == guard::NumberKind::symbol)
+        ++masks_[terms.node(t).symbol];
     };
     if (n.is_number) {
       look_at(terms.number_node(n.index).left);
@@ -91,6 +94,16 @@ void Guesses::add_literal(NumberTerm literal) {
 const std::vector<std::int64_t>& Guesses::candidates(Unknown u) const {
   if (u.type() == NumberType::float32) return floats_;
   return u.type() == NumberType::float64 ? doubles_ : integers_;
+}
+
+std::optional<guard::Model> Guesses::with_open_masks(guard::Model model) const {
+  bool has_mask = false;
+  for (const auto& [symbol, times] : masks_) {
+    if (times < 2) continue;
+    model.set(guard::NumberSymbol(std::size_t{symbol}), -1);
+    has_mask = true;
+  }
+  return has_mask ? std::optional(std::move(model)) : std::nullopt;
 }
 
 guard::ModelPtr Guesses::next() {

@@ -5,6 +5,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <vector>
 
 #include <heapsum/guard/model.hpp>
@@ -21,6 +23,9 @@ class Guesses {
   guard::ModelPtr next();
   /// What it tries for the unknown, a number.
   [[nodiscard]] const std::vector<std::int64_t>& candidates(Unknown u) const;
+  /// Returns the model with all bits set in each symbol that masks several terms, or nothing if there is no such symbol.
+  /// A mask hides least that way, so tests such as (a & m) < (b & m) become tests on a and b.
+  [[nodiscard]] std::optional<guard::Model> with_open_masks(guard::Model model) const;
 
  private:
   void read_literals(const guard::Terms& terms);
@@ -29,6 +34,7 @@ class Guesses {
   const Question* question_;
   std::vector<std::int64_t> integers_, floats_, doubles_;  // the latter by their bits
   std::vector<std::size_t> at_;                            // by unknown: which candidate is next
+  std::map<std::uint32_t, int> masks_;  // by symbol: of how many terms x & y it is an operand
   std::size_t made_ = 0;
 };
 

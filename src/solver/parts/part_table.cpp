@@ -229,6 +229,9 @@ bool PartTable::guess(const Question& q, const ModelPtr& base, PartAnswer& answe
     const ModelPtr repaired = Repair(evaluator_, q, guesses, unknowns_of).find(start);
     return repaired && fits(q, repaired, answer);
   };
+  if (const auto open = guesses.with_open_masks(base ? *base : guard::Model{});
+      open && repairs(*open))
+    return true;
   if (base && repairs(*base)) return true;
   while (const ModelPtr model = guesses.next())
     if (fits(q, model, answer)) return true;

@@ -43,7 +43,8 @@ class TraceOracle {
 
   // These are exact within the bounds.
 
-  /// Returns the side on which f holds, and then the other one.
+  /// Returns the side on which f holds, and then the other one. If there are two, each ends in its literal.
+  /// A single side may end in its literal, or in an equation that the bounds force and that implies it.
   virtual std::array<Branch, 2> decide(Trace trace, const Path& path, Formula f) = 0;
   /// In a fact `apart`, one term must be null or the base of a write.
   virtual Answer admits(Trace& trace, std::span<const Fact> facts) = 0;

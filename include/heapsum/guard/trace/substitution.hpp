@@ -33,6 +33,8 @@ class Substitution {
   void start_over() { ++round_; }
   Formula operator()(Formula f);
   NumberTerm operator()(NumberTerm t);
+  /// As `comparison_of` in the second table, with a cache of recent results.
+  Formula comparison(FormulaKind kind, NumberTerm left, NumberTerm right);
   /// The number of nodes that were translated so far.
   [[nodiscard]] std::uint64_t work() const { return work_; }
 
@@ -50,7 +52,6 @@ class Substitution {
   };
 
   void run();
-  Formula comparison(FormulaKind kind, NumberTerm left, NumberTerm right);
   void translate_formula(std::uint32_t node);
   void translate_number(std::uint32_t node);
   /// Puts the operand on the stack if it has no image yet.
