@@ -57,6 +57,8 @@ struct Request {
   std::optional<std::uint64_t> max_work{};
   /// As --sets listed.
   bool with_listed_sets = false;
+  /// As --k none: inputs of any depth, whose run stays within `unwind`. `k` must then be unset.
+  bool with_any_depth = false;
 };
 
 /// What was asked cannot be answered.
@@ -162,6 +164,7 @@ struct Comparison {
     std::string status{};  // unless it is "finished", the figures are lower bounds
     std::uint64_t complete = 0, cut = 0, flows = 0, states = 0;
     double seconds = 0;
+    bool has_any_depth = false;  // as --k none; `k` is then the greatest value of its type
   };
   std::vector<Row> rows{};
   std::string json{};  // docs/comparison.schema.json
@@ -177,6 +180,7 @@ std::variant<Exploration, Error> count_paths(const Request& request);
 /// Runs the policy `left` and the request's mode in lock step.
 std::variant<Agreement, Error> diff(const Request& request, const std::string& left = "lazy");
 /// Measures each mode at each k, in a child process of its own. The request's mode and k are not used.
+/// With `with_any_depth`, each mode has one more row without a bound on depth, and `ks` may be empty.
 std::variant<Comparison, Error> compare(const Request& request,
                                         const std::vector<std::string>& modes,
                                         const std::vector<std::uint32_t>& ks);

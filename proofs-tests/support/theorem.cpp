@@ -23,6 +23,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 constexpr std::uint32_t kArrayLength = 2;
+constexpr int kAnyDepthOneIn = 8;  // programs get --k none
 
 std::string this_test() {
   const auto* info = ::testing::UnitTest::GetInstance()->current_test_info();
@@ -45,8 +46,10 @@ bool hold(const RandomPrograms& wanted, const Check& check, std::uint64_t seed, 
   const auto property = [&] {
     const auto choices = *rc::gen::scale(8.0, rc::gen::container<std::vector<std::uint32_t>>(
                                                   rc::gen::inRange<std::uint32_t>(0, 240)));
-    const auto k = *rc::gen::inRange<std::uint32_t>(0, wanted.most_k + 1);
+    const auto depth = *rc::gen::inRange<std::uint32_t>(0, wanted.most_k + 1);
     const auto unwind = *rc::gen::inRange<std::uint32_t>(2, 4);
+    const bool has_any_depth = *rc::gen::resize(100, rc::gen::inRange(0, kAnyDepthOneIn)) == 1;
+    const std::uint32_t k = has_any_depth ? semantics::kUnbounded : depth;
     syntax::Program made = make_program(choices, wanted.vocabulary);
     made.source = Source("random.javalite", syntax::print(made));
     auto typed = syntax::check_types(made);
@@ -59,10 +62,12 @@ bool hold(const RandomPrograms& wanted, const Check& check, std::uint64_t seed, 
                                    .scope = {},
                                    .array_length = kArrayLength};
     ++tally["programs"];
+    if (has_any_depth) ++tally["with --k none"];
     const auto wrong = check(typed.value(), bounds, tally);
     if (wrong)
       RC_FAIL(fmt::format("{}\nprogram (--k {} --unwind {} --max-array-length {}):\n{}\n", *wrong,
-                          k, unwind, kArrayLength, syntax::print(typed.value())));
+                          has_any_depth ? "none" : std::to_string(k), unwind, kArrayLength,
+                          syntax::print(typed.value())));
   };
   rc::detail::TestParams params = rc::detail::configuration().testParams;
   params.seed = seed;

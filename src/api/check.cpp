@@ -85,8 +85,8 @@ std::variant<Judgement, Error> check(const Request& request) try {
   limited.how.shares_choices = true;
   limited.how.sets = request.with_listed_sets ? task::Sets::listed : task::Sets::deferred;
   limited.may_merge = limited.how.mode.policy == semantics::PolicyName::summary;
-  limited.is_raising_brief =
-      !request.k && !request.unwind && request.scope.empty() && !request.max_array_length;
+  limited.is_raising_brief = !request.k && !request.with_any_depth && !request.unwind &&
+                             request.scope.empty() && !request.max_array_length;
   if (limited.is_raising_brief) limited.raised = task::kAllBounds;
   programs::TargetList list = std::move(targets).value();
   const check::Complaints wrong = check::complaints(list, what, limited);

@@ -45,9 +45,10 @@ std::variant<Agreement, Error> diff(const Request& request, const std::string& l
 std::variant<Comparison, Error> compare(const Request& request,
                                         const std::vector<std::string>& modes,
                                         const std::vector<std::uint32_t>& ks) {
-  if (modes.empty() || ks.empty())
+  if (modes.empty() || (ks.empty() && !request.with_any_depth))
     return Error{Error::Kind::request, "heapsum: error: compare needs a mode and a value of k\n"};
-  const std::set<std::uint32_t> in_order(ks.begin(), ks.end());
+  std::set<std::uint32_t> in_order(ks.begin(), ks.end());
+  if (request.with_any_depth) in_order.insert(semantics::kUnbounded);
   heapsum::compare::Settings how{.ks = {in_order.begin(), in_order.end()}};
   for (const std::string& mode : modes) {
     const auto of_mode = settings_of_mode(mode);
@@ -61,7 +62,7 @@ std::variant<Comparison, Error> compare(const Request& request,
     for (const report::ComparisonRow& row : found.rows) {
       const report::Figures f = row.figures.value_or(report::Figures{});
       all.rows.push_back({row.mode, row.k, word(row.status), f.stats.complete, f.stats.cut, f.flows,
-                          f.stats.states, f.stats.seconds});
+                          f.stats.states, f.stats.seconds, row.k == semantics::kUnbounded});
     }
     return all;
   });

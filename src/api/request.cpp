@@ -38,10 +38,15 @@ Result<task::Settings, Error> settings(const Request& request) {
                                      request.mode)}};
   if (request.timeout_seconds < 0)
     return Failure{Error{Error::Kind::request, "heapsum: error: timeout_seconds is negative\n"}};
+  if (request.with_any_depth && request.k)
+    return Failure{
+        Error{Error::Kind::request, "heapsum: error: with_any_depth cannot be combined with k\n"}};
   task::Settings how;
   how.mode = {*policy, request.mode};
-  how.limits.k = request.k;
-  how.limits.unwind = request.unwind;
+  how.limits.k = request.with_any_depth ? semantics::kUnbounded : request.k;
+  // The greatest k bounds nothing either, and its default for unwind is the greatest too.
+  how.limits.unwind =
+      !request.unwind && request.k == semantics::kUnbounded ? request.k : request.unwind;
   how.limits.scope = request.scope;
   if (request.max_array_length) how.limits.max_array_length = *request.max_array_length;
   how.budget.timeout_seconds = request.timeout_seconds;

@@ -54,7 +54,7 @@ void read_k(const std::string& given, check::Settings& into) {
   if (is_ignored_as_empty("--k", given)) return;
   into.raised.heaps = given == "auto";
   if (into.raised.heaps) return;
-  into.how.limits.k = static_cast<std::uint32_t>(read_whole("--k", given, {}, "auto or "));
+  into.how.limits.k = read_depth(given, "auto, none");
 }
 
 /// --k auto counts as a bound that is not given.
@@ -144,9 +144,8 @@ void add_bounds_of_check(CLI::App& check, check::Settings& into, CheckFlags& fla
   check
       .add_option_function<std::string>(
           "--k", [&into](const std::string& given) { read_k(given, into); },
-          "Reach input objects through at most N fields (default 3; no bound if --scope bounds "
-          "every class)\nauto: raise N until no path is cut or a limit is reached")
-      ->type_name("N|auto");
+          std::string(kHelpOfK) + "\nauto: raise N until no path is cut or a limit is reached")
+      ->type_name("N|none|auto");
   add_choice(
       check, "--bounds", flags.are_raised, kBounds,
       "Choose whether bounds are raised (default: for Java without any given bound, auto for about "

@@ -69,10 +69,20 @@ std::pair<std::string, std::string> split_scope(const std::string& given) {
   return {given.substr(0, equals), given.substr(equals + 1)};
 }
 
+std::uint32_t read_depth(const std::string& given, const std::string& words) {
+  if (given == kNoBound) return semantics::kUnbounded;
+  return static_cast<std::uint32_t>(read_whole("--k", given, {}, words + " or "));
+}
+
 void add_k(CLI::App& command, task::Limits& into) {
-  add_whole(command, "--k", into.k,
-            "Reach input objects through at most N fields (default 3; no bound if --scope bounds "
-            "every class)");
+  command
+      .add_option_function<std::string>(
+          "--k",
+          [&into](const std::string& given) {
+            if (!is_ignored_as_empty("--k", given)) into.k = read_depth(given, "the word none");
+          },
+          kHelpOfK)
+      ->type_name("N|none");
 }
 
 void add_accept(CLI::App& command, task::BoundKinds& into, const char* text,

@@ -50,8 +50,9 @@ std::vector<task::Mode> read_modes(const std::string& text) {
   return modes;
 }
 
-std::vector<std::uint32_t> read_bounds(const std::string& option, const std::string& text) {
-  auto bounds = read_bound_list(text);
+std::vector<std::uint32_t> read_bounds(const std::string& option, const std::string& text,
+                                       std::optional<std::uint32_t> unbounded = {}) {
+  auto bounds = read_bound_list(text, unbounded);
   if (!bounds) throw CLI::ValidationError(option + ": " + bounds.error());
   return std::move(bounds).value();
 }
@@ -102,6 +103,8 @@ void settle_comparison(const CLI::App& command, Compare& into) {
   const bool has_curves = !into.plot.empty() || is_written_as(into, TableFormat::html);
   if (has_curves && (is_sweep || !into.what.more.empty()))
     throw CLI::ValidationError("--plot and the html format show one program with one scope");
+  if (!into.plot.empty() && into.how.ks == std::vector{semantics::kUnbounded})
+    throw CLI::ValidationError("--plot draws against k, so --k needs a number besides none");
 }
 
 }  // namespace
@@ -127,9 +130,12 @@ void add_compare(CLI::App& compare, Compare& into) {
   into.how.ks = {1, 2, 3};
   compare
       .add_option_function<std::string>(
-          "--k", [&into](const std::string& text) { into.how.ks = read_bounds("--k", text); },
+          "--k",
+          [&into](const std::string& text) {
+            into.how.ks = read_bounds("--k", text, semantics::kUnbounded);
+          },
           "Run with each of these bounds on the number of fields that lead to an input object: 3, "
-          "1..6 or 1,2,4 (default 1..3)")
+          "1..6 or 1,2,4 (default 1..3); none stands for no bound, and is not plotted")
       ->type_name("N|N..N|N,...");
   add_whole(compare, "-j,--jobs", into.how.how.jobs,
             "Measure N rows at a time. The counts are the same, but rows may slow each other down",

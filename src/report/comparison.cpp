@@ -86,6 +86,10 @@ std::vector<std::string> answerers(const Comparison& comparison) {
   return names;
 }
 
+std::string k_text(std::uint32_t k) {
+  return k == ComparisonRow::kNoBound ? "none" : std::to_string(k);
+}
+
 std::string scope_text(const Comparison& comparison) {
   std::string text;
   for (const auto& [name, count] : comparison.options.scope)

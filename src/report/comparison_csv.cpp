@@ -76,7 +76,7 @@ std::vector<std::string> cells_of(const Figures& f, const std::vector<std::strin
 std::vector<std::string> cells_of(const Comparison& c, const ComparisonRow& row,
                                   const std::vector<std::string>& answerers) {
   std::vector<std::string> cells{
-      c.file,           c.entry, row.mode, std::to_string(row.k), std::to_string(row.unwind),
+      c.file,           c.entry, row.mode, k_text(row.k), std::to_string(row.unwind),
       word(row.status), row.note};
   if (!row.figures) return cells;
   for (std::string& cell : cells_of(*row.figures, answerers)) cells.push_back(std::move(cell));

@@ -156,7 +156,9 @@ void write_panel(const Comparison& c, const Panel& panel, std::ostream& out) {
 
 }  // namespace
 
-void write_plot(const Comparison& c, PlotFormat format, std::ostream& out) {
+void write_plot(const Comparison& comparison, PlotFormat format, std::ostream& out) {
+  Comparison c = comparison;
+  std::erase_if(c.rows, [](const ComparisonRow& row) { return row.k == ComparisonRow::kNoBound; });
   const auto [least, most] = std::minmax_element(
       c.rows.begin(), c.rows.end(), [](const auto& a, const auto& b) { return a.k < b.k; });
   out << (format == PlotFormat::png

@@ -127,12 +127,15 @@ Result<semantics::Bounds, std::string> bounds_of(const Settings& settings,
   if (!scope) return Failure{scope.error()};
   bounds.scope = std::move(scope).value();
   const bool concrete = settings.mode.policy == semantics::PolicyName::concrete;
-  const bool by_scope = !concrete && !given.k && is_finite(program, bounds);
+  const bool is_lifted = given.k == semantics::kUnbounded;
+  const bool by_scope = !concrete && (!given.k || is_lifted) && is_finite(program, bounds);
   bounds.k = given.k.value_or(concrete || by_scope ? semantics::kUnbounded : kDefaultK);
   if (given.unwind) {
     bounds.unwind = *given.unwind;
   } else if (by_scope) {
     bounds.unwind = one_more_than_objects(program, bounds);
+  } else if (is_lifted && !concrete) {
+    bounds.unwind = kDefaultK + 1;
   } else {
     bounds.unwind = bounds.k == semantics::kUnbounded ? bounds.k : bounds.k + 1;
   }

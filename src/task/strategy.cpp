@@ -16,13 +16,14 @@ constexpr Work kWorkOfTrials = 600'000;
 constexpr Work kClearFactor = 2;
 constexpr std::uint32_t kLargestTrial = 64;
 
-/// Limits the objects of each class that has a scope, and the depth if there is a bound on it.
+/// Limits the objects of each class that has a scope, and the depth if it has a bound or no class has a scope.
 semantics::Bounds within(semantics::Bounds bounds, std::uint32_t size) {
   const auto limit = [size](std::uint32_t& bound) {
     if (bound != semantics::kUnbounded) bound = std::min(bound, size);
   };
   std::ranges::for_each(bounds.scope, limit);
   limit(bounds.k);
+  if (bounds.scope.empty()) bounds.k = std::min(bounds.k, size);
   return bounds;
 }
 

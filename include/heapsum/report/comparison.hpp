@@ -45,6 +45,8 @@ struct ComparisonRow {
     max_work
   };
 
+  static constexpr std::uint32_t kNoBound = 0xFFFFFFFFU;  // the k of --k none
+
   std::string mode;
   std::uint32_t k = 0, unwind = 0;
   Status status = Status::finished;
@@ -102,6 +104,8 @@ std::optional<std::uint64_t> paths_of_summary(const Comparison& comparison, std:
 /// Who answered questions, in any row: the keys of Stats::queries but "total", the cheapest first.
 std::vector<std::string> answerers(const Comparison& comparison);
 
+/// "3" or "none"
+std::string k_text(std::uint32_t k);
 /// "Node=2 Tree=1"
 std::string scope_text(const Comparison& comparison);
 

@@ -51,4 +51,7 @@ report::Head head_of(const Task& task);
 report::Tail explored(const Task& task, const Wish& wish, const Hooks& hooks,
                       report::Writer* writer = nullptr);
 
+/// Returns a hint at --k none if the cases at the bound made the run slow, else the empty string.
+std::string advice_on_depth(const Task& task, const report::Tail& tail);
+
 }  // namespace heapsum::task

@@ -27,7 +27,7 @@ struct Mode {
 };
 
 struct Limits {
-  std::optional<std::uint32_t> k, unwind{};
+  std::optional<std::uint32_t> k, unwind{};      // --k none is semantics::kUnbounded
   std::map<std::string, std::uint32_t> scope{};  // by class; "*": each that is not named
   std::uint32_t max_array_length = semantics::Bounds{}.array_length;
   bool symbolic_null = true, symbolic_alias = true;
@@ -108,7 +108,7 @@ constexpr Invariant best_invariant(semantics::PolicyName policy) {
 }
 
 /// Defaults where nothing is said: k 3 and unwind k+1, none in concrete mode. Where the scope bounds every class, k is none and
-/// unwind the most objects of a heap and one. The error is ready to print.
+/// unwind the most objects of a heap and one. With --k none and no such scope, unwind is 4. The error is ready to print.
 Result<semantics::Bounds, std::string> bounds_of(const Settings& settings,
                                                  const syntax::Program& program);
 

@@ -29,7 +29,7 @@ Words with(const std::string& command, Words more) {
 }
 
 TEST(Numbers, AreWholeAndWithinTheirRange) {
-  for (const char* option : {"--k", "--unwind", "--call-depth", "--branch-bound", "--max-pc"})
+  for (const char* option : {"--unwind", "--call-depth", "--branch-bound", "--max-pc"})
     for (const char* value : {"-1", "4294967296", "1e2", "3.0", "0xg", "3 3", "many"})
       expect_refused(with("run", {option, value}),
                      std::string(option) + ": '" + value + "' is not a whole number from 0 to");
@@ -47,8 +47,12 @@ TEST(Numbers, AreWholeAndWithinTheirRange) {
 }
 
 TEST(Numbers, OfTheCommandsThatTakeOtherWordsToo) {
+  for (const char* value : {"-1", "4294967296", "1e2", "3.0", "0xg", "3 3", "many"})
+    expect_refused(
+        with("run", {"--k", value}),
+        "--k: '" + std::string(value) + "' is not the word none or a whole number from 0 to");
   for (const char* value : {"-1", "4294967296", "autos"})
-    expect_refused(with("check", {"--k", value}), "is not auto or a whole number from 0 to");
+    expect_refused(with("check", {"--k", value}), "is not auto, none or a whole number from 0 to");
   for (const char* value : {"", "-1", "4294967295", "autos"})
     expect_refused(with("compare", {"--k", value}), "is not a bound; write 3, 1..6 or 1,2,4");
 }

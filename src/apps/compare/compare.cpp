@@ -88,6 +88,7 @@ class Measurement {
     const programs::Target* target;
     task::Settings how;
     std::size_t table;
+    std::uint32_t unwind;  // by default it grows with k, but not up to --k none
   };
   struct Measured {
     ComparisonRow row{};
@@ -104,7 +105,7 @@ class Measurement {
       for (const task::Mode& mode : settings_.modes) {
         how.limits.k = k;
         how.mode = mode;
-        plan_.push_back({&target, how, tables_.size() - 1});
+        plan_.push_back({&target, how, tables_.size() - 1, blank_row(target, how).unwind});
       }
   }
 
@@ -148,7 +149,7 @@ class Measurement {
 
   /// True if both have one program, and no bound of `a` is larger.
   static bool is_within(const Planned& a, const Planned& b) {
-    return a.target == b.target && a.how.limits.k <= b.how.limits.k &&
+    return a.target == b.target && a.how.limits.k <= b.how.limits.k && a.unwind <= b.unwind &&
            std::ranges::equal(a.how.limits.scope, b.how.limits.scope, std::less_equal{});
   }
 
@@ -156,7 +157,7 @@ class Measurement {
   std::string bounds_of(const Planned& row) const {
     const bool is_sweep = settings_.scopes.size() > 1;
     return fmt::format("{}k {}", is_sweep ? scope_text(tables_[row.table]) + ", " : "",
-                       *row.how.limits.k);
+                       report::k_text(*row.how.limits.k));
   }
 
   /// Says how a row of the mode with smaller bounds has stopped; empty if none has.

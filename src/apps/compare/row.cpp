@@ -18,6 +18,8 @@ namespace {
 using report::ComparisonRow;
 using Status = ComparisonRow::Status;
 
+static_assert(ComparisonRow::kNoBound == semantics::kUnbounded);
+
 /// Explores once.
 report::Figures figures(const task::Task& task, const OnProgress& on_progress) {
   report::Figures f;

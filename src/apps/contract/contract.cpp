@@ -77,6 +77,7 @@ class Paths {
 std::string bounds_of(const report::Options& options) {
   std::vector<std::string> all;
   if (options.k) all.push_back(fmt::format("--k {}", *options.k));
+  if (!options.k && options.scope.empty()) all.emplace_back("--k none");
   for (const auto& [name, count] : options.scope)
     all.push_back(fmt::format("--scope {}={}", name, count));
   if (options.max_array_length)

@@ -49,10 +49,16 @@ class Deepening {
     if (samples_->walk.disagreement) throw SampleDisagrees{};
   }
 
+  /// A scope that takes the place of k is walked at once. Below --k none, the rungs end where k leaves nothing out.
+  [[nodiscard]] bool has_rungs() const {
+    return whole_.left.bounds.k != semantics::kUnbounded ||
+           (whole_.left.settings.limits.k && whole_.left.bounds.scope.empty());
+  }
+
   Deepest climb() {
     const std::uint32_t last = whole_.left.bounds.k;
     std::uint64_t pairs = 0;
-    for (std::uint32_t k = 0; k < last && last != semantics::kUnbounded;) {
+    for (std::uint32_t k = 0; k < last && has_rungs();) {
       const Deepest rung = walked_at(k);
       const bisim::Result& counts = rung.walk.counts;
       if (rung.walk.disagreement) return smallest(rung);
@@ -68,7 +74,7 @@ class Deepening {
                : 1;
     }
     const Deepest all = walked_at(last);
-    return all.walk.disagreement && last != semantics::kUnbounded ? smallest(all) : all;
+    return all.walk.disagreement && has_rungs() ? smallest(all) : all;
   }
 
   Deepest walked_at(std::uint32_t k) {
@@ -93,7 +99,8 @@ class Deepening {
     for (std::uint32_t k = untried_; k < found.sides.left.bounds.k; ++k) {
       Deepest smaller = walked_at(k);
       if (smaller.walk.disagreement) return smaller;
-      if (smaller.walk.counts.stop != explore::Stop::finished) break;
+      const bisim::Result& counts = smaller.walk.counts;
+      if (counts.stop != explore::Stop::finished || !counts.heaps_left_out) break;
     }
     found.related_k = related_;
     return found;

@@ -40,7 +40,7 @@ Sides sides_of(const programs::Target& target, const Settings& settings) {
 Sides at_k(Sides sides, std::uint32_t k) {
   for (task::Task* one : {&sides.left, &sides.right}) {
     one->bounds.k = k;
-    one->bounds.unwind = one->settings.limits.unwind.value_or(k + 1);
+    one->bounds.unwind = one->settings.limits.unwind.value_or(std::min(k + 1, one->bounds.unwind));
   }
   return sides;
 }

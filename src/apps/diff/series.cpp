@@ -52,6 +52,7 @@ std::string flags_of(const Settings& settings, const report::DiffFindings& found
   if (settings.how.sets == task::Sets::listed) flags += " --sets listed";
   if (settings.left != Settings{}.left) flags += fmt::format(" --left {}", word(settings.left));
   if (settings.right != Settings{}.right) flags += fmt::format(" --right {}", word(settings.right));
+  if (!bounds.k) flags += " --k none";
   for (const auto& [flag, bound] :
        {std::pair("--k", bounds.k), std::pair("--unwind", bounds.unwind),
         std::pair("--max-array-length", bounds.max_array_length),

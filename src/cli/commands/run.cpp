@@ -219,6 +219,7 @@ int explore(const task::Task& task, const options::Run& options,
     return complain(failures, kUsage);
   sink.end(tail);
   if (!finish_all(reports)) return kUsage;
+  fmt::print(stderr, "{}", task::advice_on_depth(task, tail));
   return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
 }
 

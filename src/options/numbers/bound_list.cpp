@@ -39,10 +39,12 @@ std::optional<Range> range(std::string_view text) {
 
 }  // namespace
 
-Result<std::vector<std::uint32_t>, std::string> read_bound_list(const std::string& text) {
+Result<std::vector<std::uint32_t>, std::string> read_bound_list(
+    const std::string& text, std::optional<std::uint32_t> unbounded) {
   std::set<std::uint32_t> all;
   for (const std::string& part : split_at_commas(text)) {
-    const std::optional<Range> bounds = range(part);
+    const std::optional<Range> bounds =
+        unbounded && part == kNoBound ? Range{*unbounded, *unbounded} : range(part);
     if (!bounds) return Failure{fmt::format("'{}' is not a bound; write 3, 1..6 or 1,2,4", part)};
     if (bounds->first > bounds->last)
       return Failure{fmt::format("'{}' ends before it begins", part)};

@@ -62,7 +62,7 @@ std::vector<std::string> flow_differences(const Comparison& comparison) {
       counts.push_back(fmt::format("{} by {}", grouped(row->figures->flows), row->mode));
     const std::string_view reason = why_flows_differ(rows);
     lines.push_back(
-        fmt::format("k {}: {}. {}", k, fmt::join(counts, ", "),
+        fmt::format("k {}: {}. {}", k_text(k), fmt::join(counts, ", "),
                     reason == last_reason ? "The reason is the same at this bound." : reason));
     last_reason = reason;
   }

@@ -42,7 +42,7 @@ void add_side_by_side(const Comparison& c, const SideBySide::Cells& names, SideB
   const std::size_t modes = table.modes.size();
   for (std::size_t first = 0; first < c.rows.size(); first += modes) {
     SideBySide::Cells& line = table.lines.emplace_back(names);
-    line.push_back(std::to_string(c.rows[first].k));
+    line.push_back(k_text(c.rows[first].k));
     for (std::size_t measure = 0; measure < table.measures.size(); ++measure)
       for (const ComparisonRow& row : std::span(c.rows).subspan(first, modes))
         line.push_back(measures_of(c, row)[measure]);
@@ -50,8 +50,8 @@ void add_side_by_side(const Comparison& c, const SideBySide::Cells& names, SideB
   for (const ComparisonRow& row : c.rows)
     if (row.status != ComparisonRow::Status::finished &&
         row.status != ComparisonRow::Status::skipped)
-      table.notes.push_back(
-          fmt::format("{}, k {}, {}: {}.", fmt::join(names, ", "), row.k, row.mode, remark(row)));
+      table.notes.push_back(fmt::format("{}, k {}, {}: {}.", fmt::join(names, ", "), k_text(row.k),
+                                        row.mode, remark(row)));
   for (const std::string& difference : flow_differences(c))
     table.notes.push_back(
         fmt::format("Flows differ in {}, {}", fmt::join(names, ", "), difference));

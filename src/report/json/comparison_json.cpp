@@ -37,7 +37,7 @@ json json_of(const Figures& f) {
 
 json json_of(const Comparison& c, const ComparisonRow& row) {
   json all{{"mode", row.mode},
-           {"k", row.k},
+           {"k", row.k == ComparisonRow::kNoBound ? json(nullptr) : json(row.k)},
            {"unwind", row.unwind},
            {"status", word(row.status)},
            {"figures", row.figures ? json_of(*row.figures) : json(nullptr)}};

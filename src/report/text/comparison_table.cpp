@@ -83,7 +83,7 @@ class ComparisonTable {
     const bool grouped_by_k = rows.size() > 1 && rows[0].k == rows[1].k;
     for (std::size_t i = 0; i < rows.size(); ++i) {
       if (i > 0 && rows[i].k != rows[i - 1].k && grouped_by_k) out << '\n';
-      const std::string name = head(std::to_string(rows[i].k), rows[i].mode);
+      const std::string name = head(k_text(rows[i].k), rows[i].mode);
       if (rows[i].figures) {
         write_line(
             out, name, [&](const Column& c) { return c.cells[i]; }, remark(rows[i]));
@@ -97,7 +97,7 @@ class ComparisonTable {
   [[nodiscard]] std::string head(const std::string& k, const std::string& mode) const {
     std::size_t k_width = 1, mode_width = 4;
     for (const ComparisonRow& row : comparison_.rows) {
-      k_width = std::max(k_width, std::to_string(row.k).size());
+      k_width = std::max(k_width, k_text(row.k).size());
       mode_width = std::max(mode_width, row.mode.size());
     }
     return right(k, k_width) + "  " + padded(mode, mode_width);
@@ -216,7 +216,7 @@ std::string listed(std::vector<std::string> parts) {
 
 /// "k 3", "k 1 to 6", "k 1, 2 and 4".
 std::string ks_text(const Comparison& c) {
-  const auto ks = distinct(c, [](const ComparisonRow& row) { return std::to_string(row.k); });
+  const auto ks = distinct(c, [](const ComparisonRow& row) { return k_text(row.k); });
   const bool range = ks.size() > 2 && c.rows.back().k - c.rows.front().k + 1 == ks.size();
   return "k " + (range ? fmt::format("{} to {}", ks.front(), ks.back()) : listed(ks));
 }

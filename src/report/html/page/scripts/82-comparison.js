@@ -21,7 +21,7 @@ function comparisonTable({ rows }) {
     const errors = f && Object.entries(f.paths.by_outcome).reduce((sum, [outcome, count]) => sum + (outcome === "returned" ? 0 : count), 0);
     const all = f ? [f.paths.complete, errors, f.paths.cut, f.flows, f.states, f.aliasing_forks].map((count) => least(row, grouped(count))) : Array(6).fill("–");
     const costs = f ? [seconds(f.seconds), seconds(f.solver_seconds), (f.peak_memory_bytes / 1e6).toFixed(1)] : Array(3).fill("–");
-    return [String(row.k), make("code", {}, row.mode), ...all, ...costs, ratio(row, "paths"), ratio(row, "seconds"), row.note ? `${row.status}: ${row.note}` : row.status,
+    return [String(row.k ?? "none"), make("code", {}, row.mode), ...all, ...costs, ratio(row, "paths"), ratio(row, "seconds"), row.note ? `${row.status}: ${row.note}` : row.status,
       ...(isRepeated ? [spread(row.cpu_seconds)] : []), ...(isEstimated ? [row.estimate?.text ?? "–"] : [])];
   }), "Policies and bounds");
 }
@@ -31,7 +31,7 @@ function curve(rows, title, value, estimate = () => null) {
   const width = 460, height = 300, left = 58, right = 92, top = 16, bottom = 40;
   const isEstimate = (row) => estimate(row)?.kind === "estimate" && estimate(row).log10_paths != null;
   const decade = (row) => (isEstimate(row) ? estimate(row).log10_paths : Math.log10(value(row.figures)));
-  const points = rows.filter((row) => isEstimate(row) || (row.figures && value(row.figures) > 0));
+  const points = rows.filter((row) => row.k !== null && (isEstimate(row) || (row.figures && value(row.figures) > 0)));
   if (points.length === 0) return null;
   const modes = [...new Set(rows.map((row) => row.mode))];
   const ks = [...new Set(points.map((row) => row.k))].sort((a, b) => a - b);
