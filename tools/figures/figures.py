@@ -11,9 +11,9 @@ from pathlib import Path
 sys.dont_write_bytecode = True  # nothing is written into the sources
 from measuring import ROOT, Bench  # noqa: E402
 from ratios import TIMEOUT, Ratio, totals  # noqa: E402
-from tables import TABLES, code_in, textbook  # noqa: E402
+from tables import RATIO_TABLES, TABLES, code_in  # noqa: E402
 
-TIMEOUTS = dict.fromkeys(TABLES, 600) | {"textbook": TIMEOUT, "plot": 10}  # the default of each table
+TIMEOUTS = dict.fromkeys(TABLES, 600) | dict.fromkeys(RATIO_TABLES, TIMEOUT) | {"plot": 10}  # the default of each table
 PLOTTED = ["examples/lists/contains.javalite", "--k", "1,2,3,4,5,6,7,8,9,10,12,16,20,25,30,35,40"]
 
 
@@ -46,8 +46,8 @@ def measure(bench: Bench, name: str, page: Path, only: str) -> None:
     lines = [heading, rule]
     ratios: dict[str, Ratio] = {}
     for first, cells in subjects(rows, only):
-        if name == "textbook":
-            ratios[first] = textbook(bench, cells)
+        if name in RATIO_TABLES:
+            ratios[first] = RATIO_TABLES[name](bench, cells)
             figures = ratios[first].cells()
         else:
             figures = TABLES[name](bench, cells)

@@ -138,6 +138,9 @@ class Program:
             return ratio
         return self.raised(lambda unwind: f"--k {k} --unwind {unwind}", k + 1, enough, lambda run: run.cut > 0)[1]
 
+    def ratio_without_k(self, enough: float = 1.0) -> Ratio:
+        return self.raised(lambda unwind: f"--k none --unwind {unwind}", 1, enough, lambda run: run.cut > 0)[1]
+
 
 def totals(ratios: dict[str, Ratio]) -> str:
     """States the worst ratio and the geometric mean, in which a stopped run counts with the time that it got."""

@@ -40,10 +40,13 @@ def policies(bench: Bench, cells: list[str]) -> list[str]:
 
 
 def textbook(bench: Bench, cells: list[str]) -> Ratio:
-    """Is not in TABLES: its bounds depend on the binary, and its rows have totals."""
     name, _, flags = code_in(cells[0])[0].partition(" ")
     program = Program(bench, f"proofs-tests/bench/{name}.javalite")
     return program.ratio_at(flags) if flags else program.ratio()
+
+
+def any_depth(bench: Bench, cells: list[str]) -> Ratio:
+    return Program(bench, f"proofs-tests/bench/{code_in(cells[0])[0]}.javalite").ratio_without_k()
 
 
 def merging(bench: Bench, cells: list[str]) -> list[str]:
@@ -141,3 +144,5 @@ def cache(bench: Bench, cells: list[str]) -> list[str]:
 
 TABLES: dict[str, Callable[[Bench, list[str]], list[str]]] = {"aliasing": policies} | {
     table.__name__: table for table in [policies, workers, merging, jdk, lawful, scans, concrete, commands, cache]}
+# These are not in TABLES: their bounds depend on the binary, and their rows have totals.
+RATIO_TABLES: dict[str, Callable[[Bench, list[str]], Ratio]] = {"textbook": textbook, "applications": textbook, "any-depth": any_depth}
