@@ -145,4 +145,5 @@ def cache(bench: Bench, cells: list[str]) -> list[str]:
 TABLES: dict[str, Callable[[Bench, list[str]], list[str]]] = {"aliasing": policies} | {
     table.__name__: table for table in [policies, workers, merging, jdk, lawful, scans, concrete, commands, cache]}
 # These are not in TABLES: their bounds depend on the binary, and their rows have totals.
-RATIO_TABLES: dict[str, Callable[[Bench, list[str]], Ratio]] = {"textbook": textbook, "applications": textbook, "any-depth": any_depth}
+RATIO_TABLES: dict[str, Callable[[Bench, list[str]], Ratio]] = {
+    "textbook": textbook, "applications": textbook, "any-depth": any_depth}

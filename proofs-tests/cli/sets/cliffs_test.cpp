@@ -51,6 +51,29 @@ TEST(Cliffs, AStepAfterThousandsOfWritesCostsLittle) {
   EXPECT_FALSE(says(run, "INCOMPLETE")) << run.out;
 }
 
+TEST(Cliffs, AWalkAroundACycleStatesItsAliasAndThenSweepsNoCases) {
+  const std::string tree = "proofs-tests/bench/textbook/bst-insert.javalite";
+  const auto run = [&](const char* unwind, const char* jobs) {
+    return findings(tree, {"--k", "1", "--unwind", unwind, "-j", jobs});
+  };
+  const auto few = run("10", "1"), many = run("100", "1");
+  EXPECT_EQ(few["stats"]["queries"]["cases"], many["stats"]["queries"]["cases"]);
+  EXPECT_EQ(many["paths"], run("100", "2")["paths"]);
+  // Without the alias, the printed tests would also hold of a longer input that takes another path.
+  EXPECT_TRUE(says(heapsum({"run", tree, "--k", "1", "--unwind", "100"}), ".left = this.root\n"));
+}
+
+TEST(Cliffs, ARunningDifferenceNeedsNoZ3AtTheBound) {
+  const ScratchFile program(
+      "(((class Lot ([int size] [Lot next]) ((int take [int n] (var Lot l := this in (begin"
+      " (while ((n > 0) and (l != null)) (if ((l $ size) <= n)"
+      " (begin (n := (n - (l $ size))) (l $ size := 0) (l := (l $ next)) 0)"
+      " else (begin (l $ size := ((l $ size) - n)) (n := 0)))) n)))))) (Lot take))");
+  const ToolRun run = within("200000", {program.name(), "--k", "32", "--unwind", "34", "--stats"});
+  EXPECT_FALSE(says(run, "INCOMPLETE")) << run.out;
+  EXPECT_FALSE(says(run, "z3")) << run.out;
+}
+
 TEST(Cliffs, CasesThatOutgrowTheirFirstMemoryAreStillSplit) {
   const ToolRun run =
       within("2500000", {"proofs-tests/bench/textbook/ring-josephus.javalite", "--k", "180"});
