@@ -88,19 +88,30 @@ Formula Images::image_of(Formula f, Basis& rests_on) {
 }
 
 /// Returns nothing unless the term and each written value that it stands for are symbols or literals.
-std::optional<guard::NumberTerm> Images::image_of_leaf(guard::NumberTerm t, Basis& rests_on) const {
+std::optional<guard::NumberTerm> Images::image_of_leaf(guard::NumberTerm t, Basis& rests_on) {
+  if (t.is_literal()) return t;
+  if (t.node() >= leaves_.size()) leaves_.resize(terms_.number_count());
+  Leaf& leaf = leaves_[t.node()];
+  if (leaf.basis.round != round_) leaf = read_leaf(t);
+  rests_on.add(leaf.basis);
+  return leaf.image;
+}
+
+Images::Leaf Images::read_leaf(guard::NumberTerm t) const {
   constexpr int kMostCopies = 4;  // a longer chain of copies needs the memory of a substitution
+  Leaf leaf{.basis = {.round = round_}};
   for (int copies = 0; !t.is_literal(); ++copies) {
     const guard::NumberNode& node = terms_.node(t);
-    if (node.kind != guard::NumberKind::symbol || copies == kMostCopies) return std::nullopt;
+    if (node.kind != guard::NumberKind::symbol || copies == kMostCopies) return leaf;
     const guard::Symbol& symbol = *ws_.view.numbers[node.symbol];
     if (symbol.form != guard::Symbol::Form::read) break;
     const Reading reading = read_field(symbol);
-    rests_on.add(basis_of(reading, symbol, 2 * node.symbol + 1));
+    leaf.basis.add(basis_of(reading, symbol, 2 * node.symbol + 1));
     t = std::get<guard::NumberTerm>(reading.image.value);
     if (reading.image.is_final) break;
   }
-  return t;
+  leaf.image = t;
+  return leaf;
 }
 
 bool Images::renew_one(Closure& c, std::uint32_t test, std::vector<std::uint32_t>& changed) {

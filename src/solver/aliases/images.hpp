@@ -48,12 +48,18 @@ class Images {
     bool is_open = false;
     WriteId hit = kAtEntry;  // of an open read: the newest write that it may meet
   };
+  /// One side of a comparison, in the round of its basis.
+  struct Leaf {
+    std::optional<guard::NumberTerm> image{};
+    Basis basis{};
+  };
 
   void start(const Closure& c);
   bool renew_stale(Closure& c, std::vector<std::uint32_t>& changed);
   bool renew_one(Closure& c, std::uint32_t test, std::vector<std::uint32_t>& changed);
   Formula image_of(Formula f, Basis& rests_on);
-  std::optional<guard::NumberTerm> image_of_leaf(guard::NumberTerm t, Basis& rests_on) const;
+  std::optional<guard::NumberTerm> image_of_leaf(guard::NumberTerm t, Basis& rests_on);
+  [[nodiscard]] Leaf read_leaf(guard::NumberTerm t) const;
   static Basis basis_of(const Reading& reading, const guard::Symbol& symbol, std::uint32_t code);
   [[nodiscard]] Formula condition(std::uint32_t test) const;
   [[nodiscard]] Split split_of(std::uint32_t code) const;
@@ -71,6 +77,7 @@ class Images {
   const Closure* c_ = nullptr;
   std::uint64_t round_ = 0;
   std::array<std::vector<Basis>, 2> bases_;  // by node, of formulas and of numbers
+  std::vector<Leaf> leaves_;                 // by node of a number
 };
 
 }  // namespace heapsum::solver::aliases

@@ -187,9 +187,11 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
   }
 
   /// True at 4, 8, 16 … fields beyond k. A walk that gets there is on a cycle, and a long one pays for few tries.
+  /// Behind a write the depth is a poor estimate, and a known object need not have known fields.
   [[nodiscard]] bool is_far_beyond_k(TermId t) const {
     const std::uint32_t depth = ws_.view.of_term[t].deepest, k = ws_.view.signature.k;
-    return depth > k && depth - k >= 4 && std::has_single_bit(depth - k);
+    return ws_.view.terms[t].place.after == kAtEntry && depth > k && depth - k >= 4 &&
+           std::has_single_bit(depth - k);
   }
 
   /// Appends t = y for the oldest y that is not null, and equals t on every input. A walk around a cycle then meets known terms, and asks nothing.
