@@ -83,7 +83,8 @@ class OrderLayer : public Layer {
   }
 
   [[nodiscard]] std::optional<guard::Verdict> decided(Node goal, const guard::Model& known) const {
-    constexpr std::int64_t kGap = 16;  // so that other layers can move a symbol between two ranks
+    constexpr std::int64_t kStepOfRank =
+        16;  // so that other layers can move a symbol between two ranks
     if (orders_.refuting_cycle(goal) != 0) return unsat_verdict();
     const OrderClosure::Set related = orders_.related(goal);
     for (OrderClosure::Set rest = related; rest != 0; rest &= rest - 1)
@@ -91,7 +92,7 @@ class OrderLayer : public Layer {
     auto model = std::make_shared<guard::Model>(known);
     for (OrderClosure::Set rest = related; rest != 0; rest &= rest - 1) {
       const Node n = OrderClosure::first(rest);
-      set_value(*model, unknown_of(orders_.term(n)), kGap * orders_.rank(n));
+      set_value(*model, unknown_of(orders_.term(n)), kStepOfRank * orders_.rank(n));
     }
     return sat_verdict(std::move(model));
   }
