@@ -34,6 +34,12 @@ Wording wording_of(Trust trust) {
       return {"jdk-models", "the JDK behaves like its models, with one order of identity hashes{}"};
     case Trust::type_arguments:
       return {"type-arguments", "no unchecked cast or raw type has polluted the input"};
+    case Trust::assertions: return {"assertions", "assertions are enabled in {}, as with java -ea"};
+    case Trust::no_open_iterators:
+      return {"no-open-iterators",
+              "no caller goes on with an iterator or a view that it opened before the call"};
+    case Trust::no_reflective_reads:
+      return {"no-reflective-reads", "no code outside the versions reads {} by reflection"};
   }
   return {};
 }

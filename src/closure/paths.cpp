@@ -33,6 +33,15 @@ bool is_operation(const syntax::Node& node) {
                               Cast, Throw, Assert, Arithmetic, Compare, Equal>();
 }
 
+/// Returns the call of the innermost class initializer that runs, or null.
+const PopTo* initialiser_in(const syntax::Program& program, const semantics::Config& c) {
+  return std::get_if<PopTo>(c.kont.newest_where([&](const semantics::Frame& k) {
+    const auto* call = std::get_if<PopTo>(&k);
+    return call != nullptr &&
+           lower::role_by_name(program[call->callee].name) == lower::MethodRole::initialiser;
+  }));
+}
+
 /// The menu has no parameters, so an input is a value of the environment.
 bool has_input(const semantics::Config& c) {
   return c.inputs.ints.size() + c.inputs.bools.size() + c.inputs.references.size() > 0;
@@ -69,7 +78,11 @@ void Paths::step(Run& run) {
   if (has_input(c))
     return run.give_up(Rule::arguments_are_symbolic,
                        "depends on the environment, such as a random number or an identity hash");
-  if (const auto* e = std::get_if<semantics::Eval>(&c.control)) note_expression(run, e->expr);
+  if (const auto* e = std::get_if<semantics::Eval>(&c.control)) {
+    if (const auto* made = std::get_if<syntax::New>(&world_.program()[e->expr].node))
+      note_allocation(run, made->of);
+    note_expression(run, e->expr);
+  }
   const bool was_thrown = std::holds_alternative<Thrown>(c.control);
   const auto note = [&](Run& side) {
     if (const auto* thrown = std::get_if<Thrown>(&side.config.control); thrown && !was_thrown)
@@ -83,6 +96,14 @@ void Paths::step(Run& run) {
     note(pending_.back());
   }
   note(run);
+}
+
+/// The objects of the JDK's initializers become constants, which no state counts anyway.
+void Paths::note_allocation(Run& run, ClassId of) {
+  const PopTo* call = initialiser_in(world_.program(), run.config);
+  if (call == nullptr || world_.facts(world_.program()[call->callee].owner).is_jdks) return;
+  const World::Tables::key_type table{of, call->callee};
+  world_.note_table(table, ++run.tables[table]);
 }
 
 void Paths::note_expression(Run& run, ExprId at) {
@@ -111,12 +132,7 @@ void Paths::note_throw(Run& run, const Thrown& thrown) {
                                                                : Raise{thrown, c.kont, object});
   if (thrown.kind == OutcomeKind::array_store)
     run.give_up(Rule::arguments_are_symbolic, "depends on the class of an object that it stores");
-  const auto is_initialiser = [&](const semantics::Frame& k) {
-    const auto* call = std::get_if<PopTo>(&k);
-    return call != nullptr && lower::role_by_name(world_.program()[call->callee].name) ==
-                                  lower::MethodRole::initialiser;
-  };
-  if (c.kont.newest_where(is_initialiser) != nullptr)
+  if (initialiser_in(world_.program(), c) != nullptr)
     run.give_up(Rule::held_objects_are_state, "runs a class initializer that throws");
 }
 

@@ -21,6 +21,7 @@ class Paths {
 
  private:
   void step(Run& run);
+  void note_allocation(Run& run, ClassId of);
   void note_expression(Run& run, ExprId at);
   void note_throw(Run& run, const semantics::Thrown& thrown);
   void judge_end(Run& run);

@@ -36,6 +36,7 @@ struct Run {
   std::vector<NumberTerm> counters{};
   std::uint32_t symbols = 0, symbols_of_state = 0;
   std::vector<Raise> raises{};
+  World::Tables tables{};              // that the initializers have allocated in this run
   std::optional<Obstacle> obstacle{};  // it ends the path
 
   NumberTerm any_number(guard::Terms& terms, guard::NumberType type = guard::NumberType::int32) {

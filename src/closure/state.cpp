@@ -67,8 +67,9 @@ class StateWriter {
     }
     const ClassFacts& of = world_.facts(object.of);
     const bool is_node = !of.is_array && (!of.is_jdks || of.name.find('$') != std::string::npos);
-    if (is_node && ++counts_[object.of] > state_.size) {
-      state_.size = counts_[object.of];
+    const std::uint32_t in_tables = world_.objects_in_tables(object.of);
+    if (is_node && ++counts_[object.of] > state_.size + in_tables) {
+      state_.size = counts_[object.of] - in_tables;
       state_.largest = object.of;
     }
     const auto slots = static_cast<std::uint32_t>(object.fields.size());

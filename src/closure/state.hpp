@@ -46,7 +46,7 @@ struct Facts {
 struct State {
   Form form{};
   Facts facts{};                   // empty if the size is above kNodes
-  std::uint32_t size = 0;          // the most objects of one class
+  std::uint32_t size = 0;          // the most objects of one class, beside those of initializers
   ClassId largest{};               // that class
   std::uint32_t further_held = 0;  // objects, beside the first instance
   std::string_view flaw{};         // why no search can go on from it

@@ -128,7 +128,32 @@ Surface::Surface(programs::Api& api, const std::set<std::string>& held) : api_(a
   members_ = std::move(needed);
   const Observers observers(*this);
   for (Member& m : members_) m.is_observer = observers.has(m);
+  for (const std::string& name : inside_) note_inheritable(*api.find(name), observers);
   mark_internal();
+}
+
+/// A caller can extend an abstract class or an interface of the nest, and so run its code, which has access to private fields.
+/// No member builds such an object. The supertypes of a held class are covered by its members.
+void Surface::note_inheritable(const ClassFile& c, const Observers& observers) {
+  const std::string name(c.name);
+  const auto is_open_constructor = [&](const classfile::Method& m) {
+    return m.name == "<init>" && is_accessible(c, m.flags);
+  };
+  if (!c.flags.is_abstract() || !is_nameable(c) ||
+      (!c.flags.is_interface() && std::ranges::none_of(c.methods, is_open_constructor)) ||
+      std::ranges::any_of(held_,
+                          [&](const auto& held) { return api_.hierarchy().is_below(held, name); }))
+    return;
+  for (const classfile::Method& m : c.methods) {
+    if (!m.code || m.flags.is_static() || !is_accessible(c, m.flags)) continue;
+    if (m.name == "<init>" && !has_static_state_ &&
+        std::ranges::none_of(m.type->parameters, &classfile::FieldType::is_reference))
+      continue;
+    const Member inherited{callable_of(Opcode::invokevirtual, name, m), name, &c, &m};
+    if (!observers.has(inherited))
+      obstacles_.push_back(
+          {Rule::every_writer_runs, inherited.shown(), "can run in a subclass of the caller's"});
+  }
 }
 
 void Surface::mark_internal() {

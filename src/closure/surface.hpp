@@ -27,6 +27,8 @@ struct Member {
   [[nodiscard]] std::string shown() const;
 };
 
+class Observers;
+
 class Surface {
  public:
   /// `held` has the exact classes of the objects that the caller may keep.
@@ -61,6 +63,7 @@ class Surface {
   [[nodiscard]] bool is_idle_constructor(const Member& m) const;
   void add_method(Member m, Uses& to) const;
   void mark_internal();
+  void note_inheritable(const classfile::ClassFile& c, const Observers& observers);
   void add_inside(const std::string& held);
   void add_statics(const classfile::ClassFile& c);
 

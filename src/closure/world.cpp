@@ -97,6 +97,12 @@ bool World::may_hold(const guard::Path& path, Formula f) {
          engine_.solver->ask(path, f).may_hold();
 }
 
+std::uint32_t World::objects_in_tables(ClassId of) const {
+  std::uint32_t all = 0;
+  for (const auto& [table, objects] : tables_) all += table.first == of ? objects : 0;
+  return all;
+}
+
 task::Work World::work() const {
   constexpr task::Work kWorkOfExpression = 2;
   return task::work_of(steps_, engine_.solver->stats()) +

@@ -43,6 +43,9 @@ struct StaticFacts {
 
 class World {
  public:
+  /// Numbers of objects, by their class and by the class initializer that allocates them.
+  using Tables = std::map<std::pair<ClassId, syntax::MethodId>, std::uint32_t>;
+
   World(const Surface& surface, std::shared_ptr<const programs::Target> menu, const Budget& budget);
 
   [[nodiscard]] const syntax::Program& program() const { return menu_->program; }
@@ -59,6 +62,12 @@ class World {
   /// An undecided query counts as yes.
   bool may_hold(const guard::Path& path, Formula f);
 
+  /// Each initializer runs once, so its objects are not among those that grow with the calls.
+  void note_table(Tables::key_type table, std::uint32_t objects) {
+    tables_[table] = std::max(tables_[table], objects);
+  }
+  [[nodiscard]] std::uint32_t objects_in_tables(ClassId of) const;
+
   void count_steps(std::uint64_t steps) { steps_ += steps; }
   [[nodiscard]] task::Work work() const;
 
@@ -72,6 +81,7 @@ class World {
   task::Engine engine_;
   semantics::Config start_;
   std::map<std::size_t, ExprId> items_{};
+  Tables tables_{};
   std::deque<ClassFacts> classes_{};
   std::deque<StaticFacts> statics_{};
   std::map<FieldSlot, std::string> flags_{};  // the class whose initializer each one records

@@ -23,6 +23,9 @@ enum class Trust : std::uint8_t {
   lawful_elements,
   jdk_models,
   type_arguments,
+  assertions,
+  no_open_iterators,
+  no_reflective_reads,
 };
 
 /// The grounds that one lowered program rests on.

@@ -48,7 +48,7 @@ class CheckWriters : public ::testing::Test {
 };
 
 constexpr const char* kFolded =
-    "L.at: 2 failures need objects outside the 13 states that calls build with up to 5 nodes; the "
+    "L.at: 2 failures occur in none of the 13 states that the search built with up to 5 nodes; the "
     "search left out addAll(List)";
 
 TEST_F(CheckWriters, FailuresOutsideTheStatesTakeOneLineUnlessAllAreWanted) {
@@ -75,7 +75,7 @@ TEST_F(CheckWriters, AnOverflowAndWhatNoSearchRanAreNeverFolded) {
   search_states();
   findings_.defects[0].exception = "StackOverflowError";
   add(Label::unreached_state);
-  EXPECT_TRUE(has("L.java:1:") && has("L.java:2:") && !has("outside the")) << text();
+  EXPECT_TRUE(has("L.java:1:") && has("L.java:2:") && !has("states that")) << text();
 }
 
 TEST_F(CheckWriters, ALongReportKeepsItsBugAsCallsAndCountsTheRest) {

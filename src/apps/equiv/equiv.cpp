@@ -23,9 +23,11 @@ namespace heapsum::equiv {
 namespace {
 
 /// A difference that was replayed rests on nothing.
-report::Grounds grounds_of(const std::vector<Row>& rows) {
+report::Grounds grounds_of(const Versions& versions, const std::vector<Row>& rows) {
   report::Grounds grounds;
   std::map<assumptions::Trust, std::set<std::string>> trusted;
+  if (!versions.unread_fields.empty())
+    trusted[assumptions::Trust::no_reflective_reads] = versions.unread_fields;
   for (const Row& row : rows) {
     if (row.method.verdict == report::EquivVerdict::different) continue;
     for (const auto& [what, subjects] : row.grounds.trusted)
@@ -43,10 +45,12 @@ report::Grounds grounds_of(const std::vector<Row>& rows) {
   return grounds;
 }
 
-OpenedVersions opened(const Sources& sources, const std::vector<std::string>& ignored) {
+OpenedVersions opened(const Sources& sources, const Settings& settings) {
+  const std::vector<std::string>& ignored = settings.ignored;
   const bool is_java = programs::may_be_java(sources.before.program);
   if (sources.after.empty() || is_java == programs::may_be_java(sources.after))
-    return is_java ? java_versions(sources, ignored) : javalite_versions(sources, ignored);
+    return is_java ? java_versions(sources, ignored, settings.compared)
+                   : javalite_versions(sources, ignored);
   for (const std::string& name : {sources.before.program, sources.after})
     if (std::error_code missing;
         !programs::may_be_java(name) && !std::filesystem::exists(name, missing))
@@ -66,7 +70,7 @@ void fill(Comparison& all, std::vector<Row> rows, const Settings& settings) {
   report::EquivFindings& f = all.findings;
   f.tool_version = task::tool_version();
   f.solver_version = task::solver_version();
-  f.grounds = grounds_of(rows);
+  f.grounds = grounds_of(*all.versions, rows);
   f.grounds.is_java = all.versions->java_before.has_value();
   f.added = all.versions->added;
   f.removed = all.versions->removed;
@@ -94,7 +98,7 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
   if (!checkout) return Failure{Error{checkout.error()}};
   if (!sources.revision.empty())
     all.findings.before = fmt::format("{}:{}", sources.revision, sources.before.program);
-  const auto versions = opened(checkout.value().sources, settings.ignored);
+  const auto versions = opened(checkout.value().sources, settings);
   if (!versions) return Failure{versions.error()};
   all.versions = versions.value();
   all.versions->sources = checkout.value().scratch;

@@ -264,8 +264,19 @@ class Comparer : public Comparisons {
     if (!pair->java) return;
     row.unbuilt.insert(pair->java->unbuilt.begin(), pair->java->unbuilt.end());
     add_grounds(row, *pair->before.java);
+    if (may_invalidate_iterators(pair->before))
+      row.grounds.trusted.try_emplace(assumptions::Trust::no_open_iterators);
     for (const auto& [at, block] : pair->java->probes) row.reachable.insert(block);
     row.compared.insert(attempt.compared.begin(), attempt.compared.end());
+  }
+
+  /// Collections are compared by their contents, and not by the count of changes that their iterators check.
+  static bool may_invalidate_iterators(const programs::Target& target) {
+    return target.java->grounds.trusted.contains(assumptions::Trust::jdk_objects) &&
+           std::ranges::any_of(target.program.exprs, [](const syntax::Expr& e) {
+             const auto* write = std::get_if<syntax::WriteField>(&e.node);
+             return write != nullptr && write->field.starts_with("modCount");
+           });
   }
 
   static void add_grounds(Row& row, const lower::JavaNames& java) {

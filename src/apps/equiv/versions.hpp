@@ -151,6 +151,7 @@ class Versions {
   std::map<std::string, report::PlaceInSource> changed{};  // methods that some subject has to reach
   std::set<std::string> decided{};  // methods whose own edits were proved harmless
   std::vector<std::string> added{}, removed{}, notes{};
+  std::set<std::string> unread_fields{};  // only one version has them, and no code of it reads them
   std::optional<programs::JavaPlace> java_before{}, java_after{};
   std::vector<std::string> classes{};       // of Java, by their internal names
   std::vector<programs::LeftOut> unread{};  // no subjects: only rank 0 sees the times of files
@@ -161,7 +162,8 @@ class Versions {
 using OpenedVersions = Result<std::shared_ptr<Versions>, Error>;
 /// An ignored field that only one version has does not keep the versions from sharing an input.
 OpenedVersions javalite_versions(const Sources& sources, const std::vector<std::string>& ignored);
-OpenedVersions java_versions(const Sources& sources, const std::vector<std::string>& ignored);
+OpenedVersions java_versions(const Sources& sources, const std::vector<std::string>& ignored,
+                             Compared compared);
 
 /// A Javalite or internal Java name of a class is the given one, or ends with it: "Node" names "p/List$Node".
 bool names_class(const std::string& given, std::string name);

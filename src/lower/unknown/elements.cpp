@@ -93,10 +93,25 @@ void LawfulElements::admit_declared(const Klass& k) {
   for (const classfile::Field& f : k.file->fields) {
     if (fields_.known(k.name, std::string(f.name)).empty()) continue;
     admitted_.merge(classes_in_brackets(f));
-    if (f.type.class_name != kObject) continue;
-    const auto& stored = facts_.inputs_of(assumptions::FieldName{k.name, &f}, {}).always.stored;
-    admitted_.insert(stored.begin(), stored.end());
+    if (f.type.class_name == kObject || classfile::is_of_the_runtime(f.type.class_name))
+      admit_stored({k.name, &f});
   }
+}
+
+/// The stores of a generic class count for its clients, of which it is one. Of an array or a container of the JDK, only the
+/// program's own objects are contents for sure.
+void LawfulElements::admit_stored(const assumptions::FieldName& field) {
+  const classfile::FieldType& type = field.field->type;
+  const auto admit = [&](const assumptions::InputTypes& types) {
+    for (const std::string& name : types.stored)
+      if (type.class_name == kObject ||
+          !(name.starts_with('[') || classfile::is_of_the_runtime(name)))
+        admitted_.insert(name);
+  };
+  const assumptions::InputClasses& all = facts_.inputs_of(field, {});
+  admit(all.always);
+  for (const auto& [client, types] : all.for_client)
+    if (nests_.contains(client) || classes_.has(client)) admit(types);
 }
 
 void LawfulElements::settle() {

@@ -36,6 +36,7 @@ class LawfulElements : Part {
  private:
   [[nodiscard]] bool is_checked_code(const std::string& name) const;
   void admit_declared(const Klass& k);
+  void admit_stored(const assumptions::FieldName& field);
 
   Stubs& stubs_;
   Implementations& implementations_;

@@ -83,6 +83,9 @@ void World::note(const MethodPlace& place) {
     object_methods.note_catch();
   if (classfile::is_of_the_runtime(place.owner->name) || place.owner->is_made() || !m.code) return;
   reached_.insert(&m);
+  if (classfile::has_assertion_with_effects(*place.owner->file, *m.code))
+    remarks.trust(assumptions::Trust::assertions,
+                  classfile::java_name(classfile::top_level(place.owner->name)));
   const unsigned pending =
       m.code->max_stack - std::min<unsigned>(m.code->max_stack, m.type->parameter_slots());
   if (makes_stubs_ && assumed.is_recursive(m))

@@ -31,18 +31,9 @@ bool holds_around(const ClassFile& c, const auto& test) {
 
 /// The methods that the code calls or makes lambdas of.
 std::vector<const classfile::MethodRef*> referred_to(const ClassFile& c, const Method& m) {
-  using classfile::Opcode;
   std::vector<const classfile::MethodRef*> all;
-  for (const classfile::Instruction& i : m.code->instructions) {
-    if (classfile::is_within(i.opcode, Opcode::invokevirtual, Opcode::invokeinterface))
-      all.push_back(&called(c, i));
-    if (i.opcode != Opcode::invokedynamic) continue;
-    const auto& site = classfile::constant_of<classfile::InvokeDynamic>(c, i);
-    for (const classfile::PoolIndex argument : c.bootstrap_methods[site.bootstrap_method].arguments)
-      if (const auto* handle = std::get_if<classfile::MethodHandle>(&c.pool[argument]))
-        if (const auto* ref = std::get_if<classfile::MethodRef>(&c.pool[handle->reference]))
-          all.push_back(ref);
-  }
+  for (const classfile::Instruction& i : m.code->instructions)
+    if (const classfile::MethodRef* ref = classfile::method_named_by(c, i)) all.push_back(ref);
   return all;
 }
 

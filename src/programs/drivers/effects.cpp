@@ -37,7 +37,7 @@ bool names_visited(std::string_view field) {
   return field.starts_with("visit") || field.starts_with("seen") || field.starts_with("marked");
 }
 
-/// Adds what the method's own code does, and returns the methods that it calls.
+/// Adds what the method's own code does, and returns the methods that it calls or makes lambdas of.
 std::vector<const classfile::MethodRef*> add_own_use(const Callee& place, FieldUse& use) {
   const auto& [c, m] = place;
   std::vector<const classfile::MethodRef*> calls;
@@ -52,8 +52,8 @@ std::vector<const classfile::MethodRef*> add_own_use(const Callee& place, FieldU
         containers.insert(f.name);
     } else if (i.opcode == Opcode::putfield || i.opcode == Opcode::putstatic) {
       written.insert(field_of(*c, i).name);
-    } else if (classfile::is_within(i.opcode, Opcode::invokevirtual, Opcode::invokeinterface)) {
-      const classfile::MethodRef& ref = called(*c, i);
+    } else if (const classfile::MethodRef* named = classfile::method_named_by(*c, i)) {
+      const classfile::MethodRef& ref = *named;
       calls.push_back(&ref);
       use.expects_cycles |= looks_up_visited(ref);
       changes_container |= classfile::is_of_the_runtime(ref.owner.name) && is_changing(ref) &&

@@ -86,20 +86,6 @@ class LengthReader {
   Lengths found_{};
 };
 
-/// Returns the method that the instruction calls, or that its lambda does; else null.
-const classfile::MethodRef* callee_of(const classfile::ClassFile& file,
-                                      const classfile::Instruction& i) {
-  if (classfile::is_call(i.opcode)) return &called(file, i);
-  if (i.opcode != Opcode::invokedynamic) return nullptr;
-  const auto& site =
-      file.pool.get<classfile::InvokeDynamic>(std::get<classfile::PoolOperand>(i.operand).constant);
-  for (const classfile::PoolIndex argument :
-       file.bootstrap_methods[site.bootstrap_method].arguments)
-    if (const auto* handle = std::get_if<classfile::MethodHandle>(&file.pool[argument]))
-      return std::get_if<classfile::MethodRef>(&file.pool[handle->reference]);
-  return nullptr;
-}
-
 /// Calls `read` with the class file and the code of the method, and of its nearest callees outside the JDK.
 void read_near_code(classfile::ClassPath& classes, const std::string& owner,
                     const std::string& method, const auto& read) {
@@ -116,7 +102,7 @@ void read_near_code(classfile::ClassPath& classes, const std::string& owner,
     if (!m->code) continue;
     read(*k->file, *m->code);
     for (const classfile::Instruction& i : m->code->instructions) {
-      const classfile::MethodRef* ref = callee_of(*k->file, i);
+      const classfile::MethodRef* ref = classfile::method_named_by(*k->file, i);
       if (ref == nullptr || ref->owner.type.is_array() ||
           classfile::is_of_the_runtime(ref->owner.name))
         continue;

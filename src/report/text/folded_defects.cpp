@@ -30,9 +30,16 @@ std::string folded_line(const CheckFindings& findings, const MethodCheck& method
       }));
   if (count == 0) return {};
   const StateSearch& search = *method.states;
-  std::string text = fmt::format("{}: {} objects outside the {} that calls build with up to {}",
-                                 method.entry, counted(count, "failure needs", "failures need"),
-                                 counted(search.states, "state"), counted(search.nodes, "node"));
+  const std::string states = counted(search.states, "state"), nodes = counted(search.nodes, "node");
+  // Calls of a member that was left out may build further states.
+  std::string text =
+      search.left_out.empty()
+          ? fmt::format("{}: {} objects outside the {} that calls build with up to {}",
+                        method.entry, counted(count, "failure needs", "failures need"), states,
+                        nodes)
+          : fmt::format("{}: {} in none of the {} that the search built with up to {}",
+                        method.entry, counted(count, "failure occurs", "failures occur"), states,
+                        nodes);
   const std::size_t named = std::min(search.left_out.size(), kMostNamed);
   if (named > 0)
     text += fmt::format("; the search left out {}",

@@ -25,8 +25,8 @@ bool may_call_back(const classfile::MethodRef& ref) {
 /// Changed methods are affected anyway, and the others have the same calls in both versions. So one version is indexed.
 class CallerIndex {
  public:
-  CallerIndex(const ClassFiles& files, const std::set<MemberName>& proved)
-      : files_(files), proved_(proved) {
+  CallerIndex(const ClassFiles& files, const std::set<MemberName>& proved, CalledBack reach)
+      : files_(files), proved_(proved), reach_(reach) {
     for (const std::string& name : files.names) {
       const ClassFile* file = files.after->file(name);
       if (file == nullptr) continue;
@@ -131,14 +131,21 @@ class CallerIndex {
       }
     for (const Side side : {Side::before, Side::after})
       found_.is_called_back |= !std::ranges::includes(files_.names, overridden_in(files_[side], m));
-    // The JDK may call it back from any method that passes it an object, in a class that knows of such objects.
     for (const Side side : {Side::before, Side::after})
-      if (std::ranges::any_of(overridden_in(files_[side], m), classfile::is_of_the_runtime) &&
-          called_back_.insert(m.owner).second)
-        for (const std::string& name : mentioning_[m.owner])
-          for (const std::size_t id : calling_jdk_[name])
-            if (!found_.methods.contains(methods_[id]) && passes_objects_to_jdk(methods_[id]))
-              reach_caller(methods_[id]);
+      if (std::ranges::any_of(overridden_in(files_[side], m), classfile::is_of_the_runtime))
+        add_calling_back(m.owner);
+  }
+
+  /// The JDK may call an object back from any method that passes it an object.
+  void add_calling_back(const std::string& of) {
+    const auto add_from = [&](const std::string& name) {
+      if (!called_back_.insert(name).second) return;
+      for (const std::size_t id : calling_jdk_[name])
+        if (!found_.methods.contains(methods_[id]) && passes_objects_to_jdk(methods_[id]))
+          reach_caller(methods_[id]);
+    };
+    if (reach_ == CalledBack::anywhere) std::ranges::for_each(files_.names, add_from);
+    std::ranges::for_each(mentioning_[of], add_from);
   }
 
   /// A lambda may be a reference to a method of the JDK, which then gets any object.
@@ -155,13 +162,14 @@ class CallerIndex {
 
   const ClassFiles& files_;
   const std::set<MemberName>& proved_;
+  CalledBack reach_;
   std::vector<MemberName> methods_{}, pending_{};
   std::map<std::pair<std::string_view, std::string_view>, std::vector<Call>> calls_{};
   std::map<std::string, std::vector<std::size_t>> initialising_{};  // methods, by the class
   std::map<std::string, std::set<std::size_t>> calling_jdk_{};      // methods, by their class
   std::map<std::string, std::vector<std::string>> mentioning_{};
-  std::set<std::string> called_back_{};
-  std::set<std::string> examined_{};  // classes, for their initializers
+  std::set<std::string> called_back_{};  // classes whose calls of the JDK are examined
+  std::set<std::string> examined_{};     // classes, for their initializers
   std::set<MemberName> changed_{};
   Affected found_{};
 };
@@ -169,8 +177,8 @@ class CallerIndex {
 }  // namespace
 
 Affected affected_by(const std::set<MemberName>& changed, const ClassFiles& files,
-                     const std::set<MemberName>& proved) {
-  return changed.empty() ? Affected{} : CallerIndex(files, proved).from(changed);
+                     const std::set<MemberName>& proved, CalledBack called_back) {
+  return changed.empty() ? Affected{} : CallerIndex(files, proved, called_back).from(changed);
 }
 
 std::set<std::string> overridden_in(JavaVersion& version, const MemberName& method) {

@@ -35,7 +35,7 @@ class JavaVersions : public Versions {
         unread.push_back(code);
   }
 
-  std::optional<Error> prepare(const std::vector<std::string>& ignored) {
+  std::optional<Error> prepare(const std::vector<std::string>& ignored, Compared compared) {
     merged_.ignored = ignored;
     if (auto wrong = resolve_names()) return wrong;
     merged_.scratch = scratch_.path();
@@ -50,7 +50,12 @@ class JavaVersions : public Versions {
     merged_.classes = std::make_shared<classfile::ClassPath>(std::move(path).value());
     merged_.names.assign(files_.names.begin(), files_.names.end());
     merged_.subtypes = files_.below;
-    affected_ = affected_by(merged_.changes.methods, files_);
+    const bool shows_all_effects = ignored.empty() && compared != Compared::result;
+    affected_ = affected_by(merged_.changes.methods, files_, {},
+                            shows_all_effects ? CalledBack::near_its_class : CalledBack::anywhere);
+    for (const auto& [of, name] : merged_.changes.unread)
+      unread_fields.insert(
+          fmt::format("{}.{}", classfile::java_name(of), name.substr(0, name.find("$new"))));
     for (const std::string& name : files_.names)
       if (files_.before->file(name) == nullptr || files_.after->file(name) == nullptr)
         merged_.one_sided.insert(name);
@@ -391,14 +396,15 @@ class JavaVersions : public Versions {
 
 }  // namespace
 
-OpenedVersions java_versions(const Sources& sources, const std::vector<std::string>& ignored) {
+OpenedVersions java_versions(const Sources& sources, const std::vector<std::string>& ignored,
+                             Compared compared) {
   auto scratch = cage::Scratch::make();
   if (!scratch) return Failure{Error{fmt::format("heapsum: error: {}\n", scratch.error())}};
   auto files = class_files(sources, ignored, scratch.value().path());
   if (!files) return Failure{Error{files.error()}};
   auto versions =
       std::make_shared<JavaVersions>(std::move(scratch).value(), std::move(files).value(), sources);
-  if (auto wrong = versions->prepare(ignored)) return Failure{*std::move(wrong)};
+  if (auto wrong = versions->prepare(ignored, compared)) return Failure{*std::move(wrong)};
   return std::shared_ptr<Versions>(std::move(versions));
 }
 

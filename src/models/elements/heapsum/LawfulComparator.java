@@ -7,15 +7,10 @@ final class LawfulComparator implements java.util.Comparator<Object> {
   int rankOfNull;
   int size;
 
-  /** Its model ends a path as unsupported if the object has another class of the program. */
-  private static Object admitted(Object o) {
-    return o;
-  }
-
   @Override
   public int compare(Object left, Object right) {
-    LawfulElement a = (LawfulElement) admitted(left);
-    LawfulElement b = (LawfulElement) admitted(right);
+    LawfulElement a = (LawfulElement) LawfulElement.admitted(left);
+    LawfulElement b = (LawfulElement) LawfulElement.admitted(right);
     int x = a == null ? rankOfNull : a.traits & mask;
     int y = b == null ? rankOfNull : b.traits & mask;
     int any = size ^ (a == null ? 0 : a.asLeft) ^ (b == null ? 0 : b.asRight);

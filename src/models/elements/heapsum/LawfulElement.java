@@ -19,9 +19,14 @@ final class LawfulElement implements Comparable<Object> {
     return (size >>> 1) | (((size >>> 1) - 1) >>> 31);
   }
 
+  /** Its model ends a path as unsupported if the object has another class of the program. */
+  static Object admitted(Object o) {
+    return o;
+  }
+
   @Override
   public int compareTo(Object other) {
-    LawfulElement that = (LawfulElement) other;
+    LawfulElement that = (LawfulElement) admitted(other);
     if (rank < that.rank) return below(asLeft ^ that.asRight);
     return rank > that.rank ? above(asLeft ^ that.asRight) : 0;
   }
