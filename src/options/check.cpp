@@ -209,6 +209,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
           "assume those that every constructor establishes and every method preserves"),
       into.what);
   add_output(check, flags.output);
+  watch_extension(check, kKinds);
   add_text(check, "--dot", into.pictures, "Draw each counterexample, as DIR/defect-1.dot and so on",
            "DIR");
   check.add_flag("--trace", into.show_trace, "Show the decisions of the path to each defect");

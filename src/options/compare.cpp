@@ -141,10 +141,10 @@ void add_compare(CLI::App& compare, Compare& into) {
             "Measure N rows at a time. The counts are the same, but rows may slow each other down",
             kJobs);
   add_reports(compare, into, kCompareFormats);
-  add_text(
-      compare, "--plot", into.plot,
-      "Plot time and path counts against k, as a PNG if the name ends in .png; this needs gnuplot",
-      "FILE.svg");
+  add_text(compare, "--plot", into.plot,
+           "Plot time and path counts against k, as a PNG or PDF if the name ends so; this needs "
+           "gnuplot",
+           "FILE.svg");
   compare.add_flag("-q,--quiet", into.quiet, kPrintsNoText);
   add_progress(compare, into.progress);
   add_sets(compare, into.how.how);

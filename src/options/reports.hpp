@@ -75,6 +75,21 @@ void add_report(CLI::App& command, const std::map<std::string, Kind>& kinds, Tak
       ->allow_extra_args(false);
 }
 
+/// Warns if the name after -o has the extension of a format that no option has chosen. The command must have --format and --report.
+template <typename Kind>
+void watch_extension(CLI::App& command, const std::map<std::string, Kind>& kinds) {
+  command.get_option("--output")->each([&command, &kinds](const std::string& file) {
+    const std::string word = file.substr(std::min(file.rfind('.'), file.size() - 1) + 1);
+    const auto has_file = [](const std::string& report) {
+      return report.find('=') != std::string::npos;
+    };
+    if (word != "text" && kinds.contains(word) && command.count("--format") == 0 &&
+        std::ranges::all_of(command.get_option("--report")->results(), has_file))
+      warn("--output",
+           fmt::format("{} gets plain text; add --format {} for that format", file, word));
+  });
+}
+
 /// Adds all three options, for the members `format`, `output` and `reports`.
 template <typename Options, typename Kind>
 void add_reports(CLI::App& command, Options& into, const std::map<std::string, Kind>& kinds,
@@ -92,6 +107,7 @@ void add_reports(CLI::App& command, Options& into, const std::map<std::string, K
           fmt::format("--report: the result goes to {} already", into.output));
     into.reports = last_for_each_file(reports);
   });
+  watch_extension(command, kinds);
 }
 
 /// The main result or a further copy has this format.

@@ -154,6 +154,17 @@ void write_panel(const Comparison& c, const Panel& panel, std::ostream& out) {
                      fmt::join(all, ", \\\n  "));
 }
 
+const char* terminal_of(PlotFormat format) {
+  switch (format) {
+    case PlotFormat::png:
+      return "set terminal pngcairo size 1000,400 enhanced font 'Helvetica,10' ";
+    case PlotFormat::pdf:
+      return "set terminal pdfcairo size 10in,4in enhanced font 'Helvetica,13' ";
+    case PlotFormat::svg: break;
+  }
+  return "set terminal svg size 1000,400 dynamic enhanced font 'Helvetica,13' ";
+}
+
 }  // namespace
 
 void write_plot(const Comparison& comparison, PlotFormat format, std::ostream& out) {
@@ -161,10 +172,7 @@ void write_plot(const Comparison& comparison, PlotFormat format, std::ostream& o
   std::erase_if(c.rows, [](const ComparisonRow& row) { return row.k == ComparisonRow::kNoBound; });
   const auto [least, most] = std::minmax_element(
       c.rows.begin(), c.rows.end(), [](const auto& a, const auto& b) { return a.k < b.k; });
-  out << (format == PlotFormat::png
-              ? "set terminal pngcairo size 1000,400 enhanced font 'Helvetica,10' "
-              : "set terminal svg size 1000,400 dynamic enhanced font 'Helvetica,13' ")
-      << kFrame
+  out << terminal_of(format) << kFrame
       << fmt::format("set xrange [{}-0.3:{}+0.3]\nset xtics {}\n", least->k, most->k,
                      std::max(1U, (most->k - least->k) / 10))
       << fmt::format("set label 1 {} at screen 0.4525,0.955 center font ',15' noenhanced\n",

@@ -124,7 +124,7 @@ void write_json(Comparisons all, std::ostream& out);
 /// A line for each program and bound, with the modes side by side [ehs 2016, table 1]. So is the text of several comparisons.
 void write_markdown(Comparisons all, std::ostream& out);
 void write_latex(Comparisons all, std::ostream& out);
-enum class PlotFormat : std::uint8_t { svg, png };
+enum class PlotFormat : std::uint8_t { svg, png, pdf };
 /// Seconds and paths against k, logarithmic: gnuplot makes a picture of it on its standard output.
 void write_plot(const Comparison& comparison, PlotFormat format, std::ostream& out);
 

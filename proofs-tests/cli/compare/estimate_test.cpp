@@ -64,10 +64,32 @@ TEST(Estimate, IsMarkedInThePlot) {
 }
 
 TEST(PlotFile, IsAPngIfItsNameSaysSoAndWarnsOfOtherNames) {
-  const ScratchFile png("", ".png"), pdf("", ".pdf");
+  const ScratchFile png("", ".png"), gif("", ".gif");
   EXPECT_EQ(shell(kStopped + "-q --plot " + png.name() + " && head -c 4 " + png.name()).out,
             "\x89PNG");
-  EXPECT_TRUE(ends(shell(kStopped + "-q --plot " + pdf.name()), 0, "warning: the plot is an SVG"));
+  EXPECT_TRUE(ends(shell(kStopped + "-q --plot " + gif.name()), 0, "warning: the plot is an SVG"));
+}
+
+TEST(PlotFile, IsAPdfIfItsNameSaysSo) {
+  const ScratchFile pdf("", ".pdf");
+  EXPECT_EQ(shell(kStopped + "-q --plot " + pdf.name() + " && head -c 4 " + pdf.name()).out,
+            "%PDF");
+}
+
+TEST(Estimate, ClaimsNoErrorOfZeroWhenAllSamplesMayHaveMissedARareBranch) {
+  std::string flags, counting, scoring;
+  for (int i = 0; i < 31; ++i) {
+    flags += " [bool f" + std::to_string(i) + "]";
+    (i < 14 ? counting : scoring) += " (if f" + std::to_string(i) + " (n := (n + 1)) else n)";
+  }
+  const ScratchFile form("(((class Form () ((int score" + flags + " (var int n := 0 in (begin" +
+                         counting + " (if (n = 0) (begin" + scoring +
+                         ") else n))))))) (Form score))");
+  const json row =
+      rows_of("heapsum compare --modes lazy --k 1 --max-work 30000 --estimate " + form.name())
+          .at(0);
+  const json& error = row.at("estimate").at("relative_error");
+  EXPECT_TRUE(error.is_null() || error >= 0.005) << row;
 }
 
 }  // namespace

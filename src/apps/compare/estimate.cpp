@@ -23,6 +23,9 @@ class Population {
   explicit Population(const task::Task& task)
       : desk_(task), budget_(desk_.budget()), keep_(desk_.keep()), bits_(task.bounds.k) {}
 
+  /// True if no run has dropped a state, so that each has counted all paths.
+  [[nodiscard]] bool is_exact() const { return is_exact_; }
+
   /// Returns the estimate of one run with about so many states, or nothing if a limit stops it.
   std::optional<long double> run(std::size_t size) {
     paths_ = 0;
@@ -100,6 +103,7 @@ class Population {
       const bool has_room = static_cast<long double>(all.size()) <= share;
       for (Member* one : shuffled) {
         const long double p = has_room ? 1 : std::min(1.0L, one->weight / total * share);
+        is_exact_ &= p >= 1;
         due += p;
         if (due < 1) continue;
         due -= 1;
@@ -118,6 +122,7 @@ class Population {
   std::map<std::pair<std::size_t, std::uint64_t>, std::vector<Member>> strata_;
   long double paths_ = 0;
   std::uint64_t steps_ = 0;
+  bool is_exact_ = true;
 };
 
 struct EstimateRun {
@@ -141,17 +146,21 @@ report::PathEstimate mean_of(const std::vector<EstimateRun>& runs) {
 /// The runs grow, so that a limit finds some of them ended.
 report::PathEstimate estimate_in_runs(const task::Task& task) {
   constexpr std::size_t kFirstSize = 32, kLargestSize = 2048, kFewestRuns = 8, kMostRuns = 40;
-  constexpr double kGoodError = 0.05;
+  constexpr double kGoodError = 0.05, kSuspectError = 0.005;
   Population population(task);
   std::vector<EstimateRun> runs;
+  report::PathEstimate all = mean_of(runs);
   for (std::size_t size = kFirstSize; runs.size() < kMostRuns;
        size = std::min(size * 3 / 2, kLargestSize)) {
     const std::optional<long double> paths = population.run(size);
     if (!paths || !std::isfinite(*paths)) break;
     runs.push_back({static_cast<long double>(size), *paths});
-    if (runs.size() >= kFewestRuns && mean_of(runs).relative_error.value_or(1) < kGoodError) break;
+    all = mean_of(runs);
+    // Samples that agree so well may all have missed a rare branch, so they say nothing about the error.
+    if (!population.is_exact() && all.relative_error < kSuspectError) all.relative_error.reset();
+    if (runs.size() >= kFewestRuns && all.relative_error.value_or(1) < kGoodError) break;
   }
-  return mean_of(runs);
+  return all;
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include "compare.hpp"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <memory>
 #include <sstream>
@@ -46,18 +47,31 @@ void write(report::Comparisons c, const programs::Target& target, options::Table
   }
 }
 
+struct Picture {
+  const char *extension, *last_word;
+  report::PlotFormat format;
+};
+constexpr std::array kPictures{Picture{".svg", "</svg>", report::PlotFormat::svg},
+                               Picture{".png", "IEND", report::PlotFormat::png},
+                               Picture{".pdf", "%%EOF", report::PlotFormat::pdf}};
+
 /// False, with the complaint printed, where there is no picture.
 bool plot(const Comparison& c, const std::string& file) {
   std::ostringstream script;
-  const bool is_png = has_extension(file, ".png");
-  if (!is_png && !has_extension(file, ".svg") && std::filesystem::path(file).has_extension())
-    fmt::print(stderr, "{}: warning: the plot is an SVG; --plot writes .svg and .png files\n",
-               file);
-  report::write_plot(c, is_png ? report::PlotFormat::png : report::PlotFormat::svg, script);
+  const auto* kind = std::ranges::find_if(
+      kPictures, [&](const Picture& one) { return has_extension(file, one.extension); });
+  if (kind == kPictures.end()) {
+    kind = kPictures.begin();
+    if (std::filesystem::path(file).has_extension())
+      fmt::print(stderr,
+                 "{}: warning: the plot is an SVG; --plot writes .svg, .png and .pdf files\n",
+                 file);
+  }
+  report::write_plot(c, kind->format, script);
   const auto picture = compare::drawn(script.str());
   if (!picture) return complain(fmt::format("heapsum: error: {}\n", picture.error()), 0) != 0;
   // gnuplot does not notice a failed write.
-  if (picture.value().find(is_png ? "IEND" : "</svg>") == std::string::npos)
+  if (picture.value().find(kind->last_word) == std::string::npos)
     throw WriteFailure(file, "the output of gnuplot is incomplete");
   write_file(file, picture.value());
   return true;

@@ -20,13 +20,14 @@ struct OptionList {
 constexpr auto kUsualOptions = std::to_array<OptionList>({
     {"run",
      "--entry --assume-method --mode --k --unwind --timeout --path --quiet --format --output"},
-    {"diff", "--entry --left --right --k --unwind --accept --random --seed --timeout --format"},
+    {"diff", "--entry --left --right --k --unwind --accept --sample --random --timeout --format"},
     {"lower",
      "--entry --class-path --jdk --assume-method --unknown --implementation --elements "
      "--raw-library --list-unsupported --output"},
     {"compare", "--entry --modes --k --unwind --scope --repeat --timeout --plot --format --output"},
     {"check",
-     "--entry --class --class-path --assume-method --k --unwind --accept --timeout --report "
+     "--entry --class-path --assume-method --k --unwind --accept --fail-on --timeout "
+     "--report "
      "--verbose"},
     {"scan",
      "--class-path --include --exclude --show --fail-on --baseline --write-baseline --timeout "

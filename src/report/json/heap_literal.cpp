@@ -172,7 +172,13 @@ class Reader {
       return Given(HeapLiteral::Constant{id});
     for (const auto& [name, number] : kNamed)
       if (id == name) return Given(number);
-    fail(fmt::format("{}: there is no object '{}'", place, id));
+    if (const json unquoted = json::parse(id, nullptr, false);
+        unquoted.is_primitive() && !unquoted.is_discarded())
+      fail(
+          fmt::format("{0}: \"{1}\" is not the id of an object; write the value {1} without quotes",
+                      place, id));
+    else
+      fail(fmt::format("{}: there is no object '{}'", place, id));
     return {};
   }
 

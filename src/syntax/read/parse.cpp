@@ -166,6 +166,11 @@ void ProgramParser::members(DatumId at, const Items& items, std::size_t next, Cl
     for (const DatumId item : tree_.items(items[next++])) field(item, declared);
   }
   if (!expressions_.is_list(items[next])) wrong(items[next], "expected a list of methods", shape);
+  if (const Items all = tree_.items(items[next]);
+      all.size() >= 3 && !expressions_.is_list(all[0]) && !expressions_.is_list(all[1]))
+    return complaints_.add(expressions_.where(items[next]),
+                           "this is a method, where a list of methods is expected",
+                           "put brackets around all methods of the class: ((T m [T x] ... e) ...)");
   for (const DatumId item : tree_.items(items[next])) {
     expressions_.use(notations_.of(program_.source, expressions_.where(item)));
     if (!contracts_.invariant(item, declared)) method(item, declared);
