@@ -16,7 +16,7 @@ namespace {
 using Look = std::function<void(const semantics::Config&)>;
 
 struct Watchers {
-  Seen after_rule{}, ended{};
+  Seen after_rule{}, ended{}, started{};
 };
 
 /// One that asks for no term.
@@ -36,6 +36,7 @@ void run(const syntax::Program& program, const semantics::InputHeap& input,
         [&](semantics::RuleId, const semantics::Config& c) { watchers.after_rule(terms, c); });
   std::vector<semantics::Config> start;
   start.push_back(machine.start(input));
+  if (watchers.started) watchers.started(terms, start.front());
   Hooks hooks;
   hooks.on_path = [&](std::uint64_t, const semantics::Config& c) { watchers.ended(terms, c); };
   explore(machine, std::move(start), {{}, {}, most_steps}, hooks);
@@ -88,6 +89,15 @@ void run_concretely(const syntax::Program& program, const semantics::InputHeap& 
 void follow_concretely(const syntax::Program& program, const semantics::InputHeap& input,
                        std::uint64_t most_steps, const Seen& each, const Seen& ended) {
   run(program, input, most_steps, {each, ended});
+}
+
+void compare_concretely(const syntax::Program& program, const semantics::InputHeap& input,
+                        std::uint64_t most_steps, const Compared& ended) {
+  std::optional<semantics::Config> first;
+  run(program, input, most_steps,
+      {.ended = [&](const guard::Terms& terms,
+                    const semantics::Config& last) { ended(terms, *first, last); },
+       .started = [&](const guard::Terms&, const semantics::Config& c) { first = c; }});
 }
 
 std::set<syntax::ExprId> evaluated(const syntax::Program& program,

@@ -97,8 +97,10 @@ cluster::Finish Walker::walk(const cluster::Unit& unit) {
   report_at_ = preview_at_ + pause_after(preview_at_ - begin_, ranks_);
   const std::unique_ptr<Frontier> frontier = worker_.frontier();
   Search search(*worker_.machine, *frontier, Track::positions,
-                {.on_path = [&](const Position& at,
-                                const semantics::Config& c) { worker_.on_path(at.way(), c); },
+                {.on_path =
+                     [&](const Position& at, const semantics::Config& c) {
+                       if (worker_.on_path) worker_.on_path(at.way(), c);
+                     },
                  .go_on = [&](Search& now) { return may_go_on(now); },
                  .keep = worker_.keep,
                  .between_paths = [&](Search& now) { report_between_paths(now, *frontier); }});

@@ -147,7 +147,7 @@ Derivation derivation(const syntax::Program& program, const guard::Terms& terms,
   DescribedPlaces places(std::make_shared<const FrontEnd>(program));
   const Naming naming(places.source(), terms, state);
   const std::vector<Decision> decided = decisions(places, naming, events);
-  const std::vector<std::string> said = conditions(program, naming, events);
+  const std::vector<std::string> said = conditions(naming, events);
   Derivation made{policy, {}};
   auto condition = said.begin();
   auto decision = decided.begin();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// A record: how many turns, gaps and bytes there are, and the signs; then the turns, the gaps, the
-// bytes.
+// A record: how many turns, gaps and bytes there are, the signs and the length of the example; then the
+// turns, the gaps, the bytes.
 #include <heapsum/report/path_spool.hpp>
 
 #include <algorithm>
@@ -21,7 +21,7 @@ using explore::Turn;
 using explore::Way;
 
 struct Lengths {
-  std::uint32_t turns = 0, gaps = 0, bytes = 0, signs = 0;
+  std::uint32_t turns = 0, gaps = 0, bytes = 0, signs = 0, example_bytes = 0;
   [[nodiscard]] std::uint64_t in_all() const {
     return sizeof(Lengths) + turns * sizeof(Turn) + gaps * sizeof(std::uint32_t) + bytes;
   }
@@ -74,6 +74,7 @@ struct Cursor {
   std::optional<RenderedPath> read() const {
     RenderedPath path;
     path.signs = lengths.signs;
+    path.example_bytes = lengths.example_bytes;
     path.number_at.resize(lengths.gaps);
     path.bytes.resize(lengths.bytes);
     const std::uint64_t gaps_at = at + sizeof lengths + lengths.turns * sizeof(Turn);
@@ -96,7 +97,8 @@ class PathSpool::Part {
     newest_ = way;
     const Lengths lengths{static_cast<std::uint32_t>(way.turns.size()),
                           static_cast<std::uint32_t>(path.number_at.size()),
-                          static_cast<std::uint32_t>(path.bytes.size()), path.signs};
+                          static_cast<std::uint32_t>(path.bytes.size()), path.signs,
+                          path.example_bytes};
     whole_ = whole_ && file_ && put(file_.get(), &lengths, 1) &&
              put(file_.get(), way.turns.data(), way.turns.size()) &&
              put(file_.get(), path.number_at.data(), path.number_at.size()) &&

@@ -17,6 +17,7 @@ void Writer::put(const RenderedPath& path, std::uint64_t number) {
   ++paths_;
   const std::string digits = std::to_string(number);
   std::string_view rest = path.bytes;
+  if (paths_ > kIllustratedPaths) rest.remove_suffix(path.example_bytes);
   std::size_t written = 0;
   for (const std::uint32_t at : path.number_at) {
     out_ << rest.substr(0, at - written) << digits;

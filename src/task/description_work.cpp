@@ -19,6 +19,8 @@ Work work_of_description(const report::PathFinding& path) {
   constexpr Work kWorkOfField = 10, kWorkOfDefinition = 10;
   Work work = work_of_description(path.heap);
   if (!path.log) return work;
+  constexpr Work kWorkOfExampleObject = 40;  // the solver decides its aliases
+  if (path.example) work += kWorkOfExampleObject * path.example->before.objects.size();
   for (const report::ObjectPicture& object : path.heap.objects)
     work += kWorkOfField * object.fields.size();
   return work + kWorkOfDefinition * path.log->definitions.size();

@@ -77,8 +77,8 @@ class Exploration {
   }
 
  private:
-  report::PathFinding described(Desk& desk, const Config& ended) const {
-    report::PathFinding path = desk.describe(ended, writer_->formulas());
+  report::PathFinding described(Desk& desk, const Config& ended, report::Formulas formulas) const {
+    report::PathFinding path = desk.describe(ended, formulas);
     if (const auto input = wish_.witness ? desk.input_of(ended) : std::nullopt)
       path.witness = task_.target.front_end()->described(*input);
     if (hooks_.on_error && semantics::is_error(path.outcome)) hooks_.on_error(path);
@@ -108,7 +108,7 @@ class Exploration {
       const Work before = charged();
       if (hooks_.on_path) hooks_.on_path(c, desk);
       if (is_wished(number)) {
-        report::PathFinding path = described(desk, c);
+        report::PathFinding path = described(desk, c, writer_->formulas());
         path.number = number;
         shown += work_of_description(path);
         if (hooks_.on_described) hooks_.on_described(path);
@@ -135,10 +135,15 @@ class Exploration {
   }
 
   explore::Worker worker_at(Desk& desk, Gathering& gathering) const {
+    // A way costs as much as it is long, so only a writer asks for it.
+    decltype(explore::Worker::on_path) on_path;
+    if (writer_ != nullptr)
+      on_path = [&, this](const explore::Way& way, const Config& c) {
+        const report::Formulas formulas = gathering.formulas_at(way, writer_->formulas());
+        gathering.add(way, writer_->rendered(described(desk, c, formulas)));
+      };
     return {&desk.machine(),
-            [&, this](const explore::Way& way, const Config& c) {
-              if (writer_ != nullptr) gathering.add(way, writer_->rendered(described(desk, c)));
-            },
+            std::move(on_path),
             [&] { desk.before_replay(); },
             [&] { desk.after_replay(); },
             desk.keep(),

@@ -9,6 +9,16 @@ namespace heapsum::task {
 
 Gathered gathered_in(const std::string& bytes) { return cluster::decoded<Gathered>(bytes); }
 
+report::Formulas Gathering::formulas_at(const explore::Way& way, report::Formulas wanted) {
+  if (wanted != report::Formulas::illustrated) return wanted;
+  if (first_ways_.size() == report::kIllustratedPaths) {
+    if (way > *first_ways_.rbegin()) return report::Formulas::brief;
+    first_ways_.erase(std::prev(first_ways_.end()));
+  }
+  first_ways_.insert(way);
+  return wanted;
+}
+
 void Gathering::add(const explore::Way& way, report::RenderedPath path) {
   bytes_ += path.bytes.size();
   gathered_.paths.emplace_back(way, std::move(path));

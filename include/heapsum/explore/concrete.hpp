@@ -29,6 +29,12 @@ using Seen = std::function<void(const guard::Terms&, const semantics::Config&)>;
 void follow_concretely(const syntax::Program& program, const semantics::InputHeap& input,
                        std::uint64_t most_steps, const Seen& each, const Seen& ended);
 
+/// Gives the first state of such a run and its last one, if it ends.
+using Compared =
+    std::function<void(const guard::Terms&, const semantics::Config&, const semantics::Config&)>;
+void compare_concretely(const syntax::Program& program, const semantics::InputHeap& input,
+                        std::uint64_t most_steps, const Compared& ended);
+
 /// The expressions that such a run evaluates.
 std::set<syntax::ExprId> evaluated(const syntax::Program& program,
                                    const semantics::InputHeap& input, std::uint64_t most_steps);

@@ -23,7 +23,7 @@ namespace heapsum::explore {
 
 struct Worker {
   semantics::Machine* machine = nullptr;
-  /// Every ended path that this worker came to, in no useful order.
+  /// Every ended path that this worker came to, in no useful order. It may be unset.
   std::function<void(const Way&, const semantics::Config&)> on_path;
   /// Before and after a way is walked again: what is done in between was done before.
   std::function<void()> before_replay, after_replay;

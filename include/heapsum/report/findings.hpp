@@ -43,6 +43,7 @@ struct Case {
   std::string guard;
   std::string value;  // an object's name, null, a boolean or integer expression, "?" = never read
   std::optional<std::size_t> object;  // index into HeapPicture::objects where it is one
+  bool operator==(const Case&) const = default;
 };
 
 /// What a field, a root or a result holds.
@@ -56,6 +57,7 @@ struct FieldPicture {
   bool of_input = false;  // a reference that was not written: whatever the input holds there
   bool is_blank = false;  // a static field of Java that holds null, false or 0
   bool has_plain_guards = false;  // they say only which value the input has there
+  bool operator==(const FieldPicture&) const = default;
 };
 
 struct ObjectPicture {
@@ -64,6 +66,7 @@ struct ObjectPicture {
   bool input = true;   // of the input heap, else made by the program
   std::string exists;  // the guard under which it is part of the input; empty: true
   std::vector<FieldPicture> fields;
+  bool operator==(const ObjectPicture&) const = default;
 };
 
 /// The heap at the end of a path: everything that is reachable from `this`, the arguments and the
@@ -162,7 +165,8 @@ struct PathGraph;
 
 /// A long formula ends in `...` for people. For machines it ends in `#N`, which is a node of the path's graph.
 /// With deferred sets it gets a short name instead, and a brief path has no decisions, and its heap only if that is small.
-enum class Formulas : std::uint8_t { shortened, whole, brief };
+/// An illustrated path is a brief one that has an example in place of a long heap.
+enum class Formulas : std::uint8_t { shortened, whole, brief, illustrated };
 
 struct Equation {
   std::string left, right;
@@ -177,13 +181,20 @@ struct PathLog {
   std::vector<Write> writes{};
   std::string result{};
   std::vector<Equation> definitions{};  // of short names
+  std::vector<Equation> late_reads{};   // the cases of those names with an `@` that have few
   std::size_t definitions_of_path =
       0;  // the first so many serve the condition, the writes and the result
   std::size_t definitions_of_objects =
       0;                        // and so many the names of objects too; the rest serve guards
   bool has_late_reads = false;  // some name has an `@`
+  bool has_heap = false;        // the finding has the guarded heap
   std::string
       forced_alias{};  // an access path that is too long for --k, unless it has an alias on its way
+};
+
+/// One input that takes a path, and the heap that its concrete run leaves.
+struct PathExample {
+  HeapPicture before, after;
 };
 
 struct PathFinding {
@@ -206,6 +217,7 @@ struct PathFinding {
   std::optional<PathLog> log{};
   /// The access paths in its texts that end in a private field of the JDK, such as "this.map.table".
   std::vector<std::string> library_fields{};
+  std::optional<PathExample> example{};  // with Formulas::illustrated
 };
 
 struct Options {

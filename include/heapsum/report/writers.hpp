@@ -17,11 +17,15 @@
 
 namespace heapsum::report {
 
+/// An example costs a search for an input, and nobody reads thousands. So a document shows those of its first paths only.
+inline constexpr std::uint64_t kIllustratedPaths = 100;
+
 /// A path in the bytes of one format, without its number.
 struct RenderedPath {
   std::string bytes;
   std::vector<std::uint32_t> number_at{};  // where in the bytes the number belongs, in order
   std::uint32_t signs = 0;                 // what the writer explains at the end, a bit each
+  std::uint32_t example_bytes = 0;         // so many of the last bytes are its example
 };
 
 class Writer {
@@ -39,7 +43,7 @@ class Writer {
   /// Ends the document, also one without a path. It is whole then, however early that is.
   void end(const Tail& tail);
 
-  /// How the writer wants its paths described.
+  /// How the writer wants its next path described.
   [[nodiscard]] virtual Formulas formulas() const { return Formulas::shortened; }
   /// Ready to print, if the format cannot express a path so far; else empty.
   [[nodiscard]] virtual std::string failure() const { return {}; }

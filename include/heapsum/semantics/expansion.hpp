@@ -62,9 +62,11 @@ struct Assignment {
 /// object appear where a term first could read them, or at the end. A write that the next one to its field hides is left out.
 std::vector<Assignment> add_names(const Machine& machine, const Config& ended, Expansion& shown);
 
+/// An order of targets. smallest: null, the aliases in order, a new object. unshared: a new object, null, the aliases in order.
+enum class Shape : std::uint8_t { smallest, unshared };
 /// Returns a state with one shape of the input, as lazy initialization has it, for explore::witness. Each reference has its first
-/// possible target: null, the aliases in order, a new object. Returns nothing if a query stays open.
-std::optional<Config> first_shape(const Machine& machine, Config c);
+/// possible target. Returns nothing if a query stays open.
+std::optional<Config> first_shape(const Machine& machine, Config c, Shape order = Shape::smallest);
 
 }  // namespace deferred
 }  // namespace heapsum::semantics

@@ -10,6 +10,7 @@
 
 #include <heapsum/explore/completions.hpp>
 #include <heapsum/explore/frontier.hpp>
+#include <heapsum/report/deferred.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/machine.hpp>
 #include <heapsum/solver/chain.hpp>
@@ -50,6 +51,11 @@ class Desk {
   /// For people; the path has no number and no witness yet.
   report::PathFinding describe(const semantics::Config& ended,
                                report::Formulas formulas = report::Formulas::shortened);
+  /// The same for a path with deferred sets, and the heap of its first state.
+  std::pair<report::PathFinding, report::HeapPicture> describe_with_start(
+      const semantics::Config& ended, report::Formulas formulas) {
+    return deferred_paths_.with_start(ended, formulas);
+  }
   /// An input that takes the path; none where no model of it is found.
   std::optional<semantics::InputHeap> input_of(const semantics::Config& c);
   /// The same, but not the simplest if the path has a model at hand.
@@ -65,6 +71,7 @@ class Desk {
  private:
   /// Of a model of the path alone.
   std::optional<semantics::InputHeap> input_on(const semantics::Config& c);
+  std::optional<report::PathExample> example_of(const semantics::Config& ended);
 
   const Task& task_;
   guard::Terms terms_;
@@ -80,6 +87,7 @@ class Desk {
   };
   std::unique_ptr<Invariant> invariant_{};
   report::DescribedPlaces places_;
+  report::DeferredPaths deferred_paths_{places_, machine_};
   semantics::RuleCounts fired_before_{}, fired_again_{};
   solver::Stats asked_before_{}, asked_again_{};
   std::uint64_t steps_ = 0;  // of the exploration, when its budget was last looked at

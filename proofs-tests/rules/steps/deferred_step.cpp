@@ -65,6 +65,7 @@ StepVerdict check_deferred_step(const StepText& step) {
     verdict.fired.insert(rule);
   });
   report::DescribedPlaces places(std::make_shared<const report::FrontEnd>(program));
+  report::DeferredPaths paths(places, engine->machine);
   std::string found, wanted;
   const auto add_path = [&](std::uint64_t, const semantics::Config& c) {
     std::vector<std::string_view> rules;
@@ -73,9 +74,8 @@ StepVerdict check_deferred_step(const StepText& step) {
     if (rules.empty()) return;
     std::erase_if(rules, [](std::string_view rule) { return !rule.starts_with("deferred/"); });
     if (rules.empty()) rules.emplace_back("nothing");
-    found += fmt::format(
-        "\nyields {}{}", fmt::join(rules, " "),
-        rows_of(report::describe_deferred(places, engine->machine, c, report::Formulas::whole)));
+    found += fmt::format("\nyields {}{}", fmt::join(rules, " "),
+                         rows_of(paths.finding(c, report::Formulas::whole)));
   };
   explore::explore(engine->machine, engine->machine.start(), {}, {add_path, {}});
   for (const Section& successor : step.yields) {

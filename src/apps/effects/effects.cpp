@@ -62,8 +62,8 @@ report::EffectsFindings found(programs::Target target, const Settings& settings,
     if (ended.outcome().kind == semantics::OutcomeKind::excluded) return;
     if (ended.is_deferred()) {
       using enum report::Formulas;
-      auto [path, start] = report::describe_with_start(
-          places, desk.machine(), ended, settings.with_whole_paths ? whole : shortened);
+      auto [path, start] =
+          desk.describe_with_start(ended, settings.with_whole_paths ? whole : shortened);
       path.number = number;
       return made.paths.push_back(charged_effects(start, std::move(path)));
     }

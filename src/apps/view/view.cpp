@@ -36,8 +36,7 @@ class Beside {
 
   void look_at(const Config& ended, task::Desk& desk) {
     if (ended.is_deferred()) {
-      auto [path, start] =
-          report::describe_with_start(places_, desk.machine(), ended, report::Formulas::shortened);
+      auto [path, start] = desk.describe_with_start(ended, report::Formulas::shortened);
       next_ = {.start = std::move(start)};
       task_.settings.budget.of_run.charge(task::work_of_description(path));
       with_same_names_ = std::move(path);

@@ -72,128 +72,16 @@ bool tests_generated_class(const FrontEnd& source, const Event& e) {
   return test != nullptr && source.is_generated(test->of);
 }
 
-/// One that says itself in names, or a formula as conjuncts that are shown one by one.
-struct Condition {
-  const Event* event = nullptr;
-  std::string text{};
-  std::vector<Formula> conjuncts{};
-};
-
 bool is_itself(const std::optional<Said>& said, Formula f) { return said && *said == Said(f); }
 
-class Conditions {
- public:
-  /// Of the first events nothing is told: they are known.
-  Conditions(const syntax::Program& program, const Naming& naming, std::span<const Event> events,
-             std::size_t known = 0, std::span<const solver::PickLiteral> facts = {})
-      : naming_(naming), events_(events), known_(naming.nothing_settled()) {
-    for (const auto& [choice, value, holds] : facts) known_.add_pick(choice, value, holds);
-    all_.reserve(events.size() - known);
-    for (const Event& e : events) {
-      const bool is_told = static_cast<std::size_t>(&e - events.data()) >= known;
-      if (is_told && !e.forced && (facts.empty() || !is_known(e.added))) add(program, e);
-      // With deferred sets, the later tests have been simplified by an equation already.
-      const bool is_applied = naming.is_deferred() && e.kind == Event::Kind::equality;
-      if (!e.added.is_constant() && !is_applied) waiting_.push_back(e.added);
-    }
-  }
-
-  std::vector<std::string> texts() && {
-    std::vector<std::string> all;
-    for (Condition& c : all_) all.push_back(std::move(c.text));
-    return all;
-  }
-
-  LeastConditions least_texts(const syntax::Program& program) && {
-    const std::vector<std::optional<Said>> said = least_of_all();
-    guard::Settled before = naming_.nothing_settled();
-    const Event* seen = events_.data();
-    LeastConditions least;
-    std::vector<std::string>& texts = least.texts;
-    texts.reserve(all_.size());
-    std::size_t at = 0;
-    for (Condition& c : all_) {
-      const auto own = std::span(said).subspan(at, c.conjuncts.size());
-      at += c.conjuncts.size();
-      if (c.event->cases)
-        least.met.push_back({texts.size(), c.event->target, cases(program, *c.event)});
-      if (std::ranges::equal(own, c.conjuncts, is_itself)) {
-        texts.push_back(std::move(c.text));
-        continue;
-      }
-      for (; seen != c.event; ++seen) before.add(seen->added);
-      std::vector<Said> left;
-      for (const std::optional<Said>& s : own)
-        if (s) left.push_back(*s);
-      if (!left.empty()) texts.push_back(naming_.conjunction(left, before));
-    }
-    return least;
-  }
-
- private:
-  void catch_up() {
-    for (const Formula f : waiting_) known_.add(f);
-    waiting_.clear();
-  }
-
-  bool is_known(Formula f) {
-    catch_up();
-    return known_.value(f).has_value();
-  }
-
-  /// What each of the flows says beyond what was said before they met.
-  [[nodiscard]] std::vector<std::vector<std::string>> cases(const syntax::Program& program,
-                                                            const Event& met) const {
-    std::vector<Event> events(events_.data(), &met);
-    const std::size_t known = events.size();
-    std::vector<std::vector<std::string>> all;
-    for (const std::vector<Event>& flow : met.cases->flows) {
-      events.resize(known);
-      events.insert(events.end(), flow.begin(), flow.end());
-      all.push_back(Conditions(program, naming_, events, known).least_texts(program).texts);
-    }
-    return all;
-  }
-
-  void add(const syntax::Program& program, const Event& e) {
-    if (naming_.is_internal(e) || tests_generated_class(naming_.source(), e)) return;
-    Condition c{.event = &e, .text = in_names(program, naming_, e, events_)};
-    if (c.text.empty()) {
-      catch_up();
-      c.text = naming_.formula(e.added, known_);
-      c.conjuncts = naming_.conjuncts_shown(e.added, known_);
-      if (std::erase_if(c.conjuncts, [&](Formula f) { return naming_.is_internal(f); }) > 0) {
-        if (c.conjuncts.empty()) return;
-        c.text = naming_.conjunction({c.conjuncts.begin(), c.conjuncts.end()}, known_);
-      }
-    }
-    const auto says_it = [&](const Condition& x) {
-      return x.event->kind == Event::Kind::join && x.text == c.text;
-    };
-    if (e.kind == Event::Kind::join && !e.cases && std::ranges::any_of(all_, says_it)) return;
-    all_.push_back(std::move(c));
-  }
-
-  /// One for each conjunct of each condition.
-  [[nodiscard]] std::vector<std::optional<Said>> least_of_all() const {
-    std::vector<Formula> shown, compared;
-    for (const Condition& c : all_)
-      shown.insert(shown.end(), c.conjuncts.begin(), c.conjuncts.end());
-    // What is shown otherwise than it is takes no part: true is no comparison.
-    std::ranges::transform(shown, std::back_inserter(compared),
-                           [&](Formula f) { return naming_.shows_as_it_is(f) ? f : guard::yes(); });
-    std::vector<std::optional<Said>> said = least(naming_.terms(), compared);
-    for (std::size_t i = 0; i < said.size(); ++i)
-      if (compared[i].is_true()) said[i] = shown[i];
-    return said;
-  }
-
-  const Naming& naming_;
-  std::span<const Event> events_;
-  guard::Settled known_;            // before the event that is next
-  std::vector<Formula> waiting_{};  // to be known, should anybody ask
-  std::vector<Condition> all_{};
-};
+/// Of the first `known` events nothing is told. What the facts settle is left out.
+Conditions conditions_of(const Naming& naming, std::span<const Event> events, std::size_t known = 0,
+                         std::span<const solver::PickLiteral> facts = {}) {
+  Conditions all(naming.terms(), events, facts);
+  for (const Event& e : events.first(known)) all.assume(e);
+  for (const Event& e : events.subspan(known)) all.add(naming, e);
+  return all;
+}
 
 }  // namespace
 
@@ -207,15 +95,111 @@ std::string class_name(const syntax::Program& program, const Naming& naming, con
   return naming.type(std::get<syntax::Try>(program[e.where].node).handlers[e.target].of);
 }
 
-std::vector<std::string> conditions(const syntax::Program& program, const Naming& naming,
-                                    std::span<const Event> events) {
-  return Conditions(program, naming, events).texts();
+Conditions::Conditions(const guard::Terms& terms, std::span<const Event> events,
+                       std::span<const solver::PickLiteral> facts)
+    : terms_(terms), events_(events), has_facts_(!facts.empty()) {
+  for (const auto& [choice, value, holds] : facts) known_->add_pick(choice, value, holds);
 }
 
-LeastConditions least_conditions(const syntax::Program& program, const Naming& naming,
-                                 std::span<const Event> events,
+void Conditions::assume(const Event& e) {
+  if (!e.added.is_constant()) assumed_.push_back(e.added);
+}
+
+const guard::Settled& Conditions::known() {
+  for (; known_count_ < assumed_.size(); ++known_count_) known_->add(assumed_[known_count_]);
+  return *known_;
+}
+
+bool Conditions::add(const Naming& naming, const Event& e) {
+  const bool is_shown = !e.forced && !(has_facts_ && known().value(e.added)) && word(naming, e);
+  // With deferred sets, the later tests have been simplified by an equation already.
+  if (!naming.is_deferred() || e.kind != Event::Kind::equality) assume(e);
+  return is_shown;
+}
+
+bool Conditions::word(const Naming& naming, const Event& e) {
+  const FrontEnd& source = naming.source();
+  if (naming.is_internal(e) || tests_generated_class(source, e)) return false;
+  Condition c{.join = e.kind == Event::Kind::join ? &e : nullptr,
+              .assumed = assumed_.size(),
+              .text = in_names(source.program(), naming, e, events_)};
+  std::vector<Formula> conjuncts;
+  if (c.text.empty()) {
+    const guard::Settled& settled = known();
+    c.text = naming.formula(e.added, settled);
+    conjuncts = naming.conjuncts_shown(e.added, settled);
+    if (std::erase_if(conjuncts, [&](Formula f) { return naming.is_internal(f); }) > 0) {
+      if (conjuncts.empty()) return false;
+      c.text = naming.conjunction({conjuncts.begin(), conjuncts.end()}, settled);
+    }
+  }
+  const auto says_it = [&](const Condition& x) { return x.join != nullptr && x.text == c.text; };
+  if (c.join != nullptr && !e.cases && std::ranges::any_of(all_, says_it)) return false;
+  for (const Formula f : conjuncts) {
+    conjuncts_.push_back(f);
+    // What is shown otherwise than it is takes no part: true is no comparison.
+    compared_.push_back(naming.shows_as_it_is(f) ? f : guard::yes());
+  }
+  c.conjuncts_end = conjuncts_.size();
+  all_.push_back(std::move(c));
+  return true;
+}
+
+std::vector<std::string> Conditions::texts() const {
+  std::vector<std::string> all;
+  all.reserve(all_.size());
+  for (const Condition& c : all_) all.push_back(c.text);
+  return all;
+}
+
+LeastConditions Conditions::least_texts(const Naming& naming) const {
+  std::vector<std::optional<Said>> said = least(terms_, compared_);
+  for (std::size_t i = 0; i < said.size(); ++i)
+    if (compared_[i].is_true()) said[i] = conjuncts_[i];
+  guard::Settled before(terms_);
+  LeastConditions least;
+  least.texts.reserve(all_.size());
+  std::size_t end = 0, seen = 0;
+  for (const Condition& c : all_) {
+    const std::size_t begin = std::exchange(end, c.conjuncts_end);
+    const auto own = std::span(said).subspan(begin, end - begin);
+    if (c.join != nullptr && c.join->cases)
+      least.met.push_back({least.texts.size(), c.join->target, cases(naming, *c.join)});
+    if (std::ranges::equal(own, std::span(conjuncts_).subspan(begin, end - begin), is_itself)) {
+      least.texts.push_back(c.text);
+      continue;
+    }
+    std::vector<Said> left;
+    for (const std::optional<Said>& s : own)
+      if (s) left.push_back(*s);
+    if (left.empty()) continue;
+    for (; seen < c.assumed; ++seen) before.add(assumed_[seen]);
+    least.texts.push_back(naming.conjunction(left, before));
+  }
+  return least;
+}
+
+/// Returns what each of the flows says beyond what was said before they met.
+std::vector<std::vector<std::string>> Conditions::cases(const Naming& naming,
+                                                        const Event& met) const {
+  std::vector<Event> events(events_.data(), &met);
+  const std::size_t known = events.size();
+  std::vector<std::vector<std::string>> all;
+  for (const std::vector<Event>& flow : met.cases->flows) {
+    events.resize(known);
+    events.insert(events.end(), flow.begin(), flow.end());
+    all.push_back(conditions_of(naming, events, known).least_texts(naming).texts);
+  }
+  return all;
+}
+
+std::vector<std::string> conditions(const Naming& naming, std::span<const Event> events) {
+  return conditions_of(naming, events).texts();
+}
+
+LeastConditions least_conditions(const Naming& naming, std::span<const Event> events,
                                  std::span<const solver::PickLiteral> facts) {
-  return Conditions(program, naming, events, 0, facts).least_texts(program);
+  return conditions_of(naming, events, 0, facts).least_texts(naming);
 }
 
 }  // namespace heapsum::report

@@ -2,6 +2,7 @@
 // What a path says about the input, in the operands' names where they have some, else as a formula.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -14,16 +15,55 @@
 
 namespace heapsum::report {
 
-/// One for each event that added to the path condition, each given those before it.
-std::vector<std::string> conditions(const syntax::Program& program, const Naming& naming,
-                                    std::span<const semantics::Event> events);
 struct LeastConditions {
   std::vector<std::string> texts;
   std::vector<FlowsThatMet> met;
 };
-/// The same together, with the least (least.hpp), and the flows that came together one by one. What the facts settle is left out.
-LeastConditions least_conditions(const syntax::Program& program, const Naming& naming,
-                                 std::span<const semantics::Event> events,
+
+/// The conditions of a path, each in words given those before it.
+class Conditions {
+ public:
+  /// A join must be one of the events, which outlive it. What the facts settle is left out.
+  explicit Conditions(const guard::Terms& terms, std::span<const semantics::Event> events = {},
+                      std::span<const solver::PickLiteral> facts = {});
+
+  /// Returns false if reports do not show the event.
+  bool add(const Naming& naming, const semantics::Event& e);
+  /// Takes the event's condition for known, and does not show it.
+  void assume(const semantics::Event& e);
+
+  [[nodiscard]] std::vector<std::string> texts() const;
+  /// Returns them together, with the least (least.hpp), and the flows that came together one by one.
+  [[nodiscard]] LeastConditions least_texts(const Naming& naming) const;
+
+ private:
+  /// One that says itself in names, or a formula as conjuncts that are shown one by one.
+  struct Condition {
+    const semantics::Event* join = nullptr;
+    std::size_t assumed = 0;  // so many formulas came before it
+    std::string text{};
+    std::size_t conjuncts_end = 0;
+  };
+
+  bool word(const Naming& naming, const semantics::Event& e);
+  const guard::Settled& known();
+  [[nodiscard]] std::vector<std::vector<std::string>> cases(const Naming& naming,
+                                                            const semantics::Event& met) const;
+
+  const guard::Terms& terms_;
+  std::span<const semantics::Event> events_;
+  bool has_facts_;
+  std::vector<Condition> all_;
+  std::vector<guard::Formula> conjuncts_, compared_;  // of all conditions, in order
+  std::vector<guard::Formula> assumed_;
+  std::optional<guard::Settled> known_{terms_};
+  std::size_t known_count_ = 0;  // of `assumed_`
+};
+
+/// One for each event that added to the path condition, each given those before it.
+std::vector<std::string> conditions(const Naming& naming, std::span<const semantics::Event> events);
+/// The same as Conditions::least_texts gives them.
+LeastConditions least_conditions(const Naming& naming, std::span<const semantics::Event> events,
                                  std::span<const solver::PickLiteral> facts = {});
 
 /// "C.m"

@@ -13,39 +13,67 @@
 namespace heapsum::report {
 namespace {
 
+bool is_brief(Formulas formulas) {
+  return formulas == Formulas::brief || formulas == Formulas::illustrated;
+}
+
+/// Returns the state, or its expansion where that is wanted.
+semantics::deferred::Expansion expansion_for(const semantics::Machine& machine,
+                                             const semantics::Config& ended, Formulas formulas) {
+  semantics::deferred::Expansion shown{ended, {}, {}};
+  if (is_brief(formulas) && !may_have_short_heap(machine, shown.state)) return shown;
+  return semantics::deferred::expanded(machine, std::move(shown.state));
+}
+
+semantics::deferred::Expansion with_names(SimplePath& simple,
+                                          semantics::deferred::Expansion shown) {
+  simple.add_heap(shown);
+  return shown;
+}
+
 class DeferredPath {
  public:
   DeferredPath(DescribedPlaces& places, const semantics::Machine& machine,
-               const semantics::Config& ended, semantics::deferred::Expansion shown)
+               const semantics::Config& ended, SimplePath& simple,
+               semantics::deferred::Expansion shown)
       : places_(places),
         machine_(machine),
         ended_(ended),
-        shown_(std::move(shown)),
-        simple_(places.source(), machine, ended, shown_),
-        writes_(simple_.writes()),
-        naming_(places.source(), machine.terms(), shown_.state, &simple_) {
-    for (guard::Formula& part : shown_.shared) part = naming_.at_end(part);
-    naming_.share(shown_.shared);
-  }
+        simple_(simple),
+        shown_(with_names(simple, std::move(shown))),
+        naming_(places.source(), machine.terms(), shown_.state, &simple_) {}
 
   PathFinding finding(Formulas formulas) {
     const syntax::Program& program = places_.program();
     PathFinding path = outline();
     machine_.oracle().traces()->view().follow(shown_.state.trace);
-    if (formulas != Formulas::brief)
-      path.decisions = decisions(places_, naming_, ended_.history.events());
-    path.condition = least_conditions(program, naming_, simple_.tests()).texts;
+    if (!is_brief(formulas)) path.decisions = decisions(places_, naming_, ended_.history.events());
     PathLog& log = path.log.emplace();
-    for (std::uint32_t number = 1; number <= writes_.size(); ++number)
-      if (auto write = naming_.assignment(writes_[number - 1].place, writes_[number - 1].value))
-        log.writes.push_back({number, *std::move(write)});
+    Conditions conditions(machine_.terms());
+    for (const SimplePath::Line& line : simple_.lines()) {
+      simple_.set_horizon(line.events);
+      if (line.kind == SimplePath::Line::Kind::test) {
+        conditions.add(naming_, simple_.test(line));
+      } else {
+        const auto& [place, value] = writes_.emplace_back(simple_.write(line));
+        if (auto write = naming_.assignment(line.index, place, value))
+          log.writes.push_back(*std::move(write));
+      }
+      naming_.word_meanings();
+    }
+    simple_.set_horizon(SIZE_MAX);
+    path.condition = conditions.least_texts(naming_).texts;
     if (has_result(naming_, ended_))
       path.value = log.result = naming_.value(simple_.at_end(ended_.outcome().value));
     if (path.heaps_left_out)
       log.forced_alias = naming_.shown_path(simple_.beyond(machine_.bounds().k));
+    log.late_reads = naming_.take_late_reads();
     // The heap would repeat such a write for each element.
-    if (formulas == Formulas::brief && simple_.writes_at_symbolic_index()) shown_.sets.clear();
-    if (shown_.sets.empty()) return with_definitions(std::move(path));
+    if (is_brief(formulas) && simple_.writes_at_symbolic_index()) shown_.sets.clear();
+    log.has_heap = !shown_.sets.empty();
+    if (!log.has_heap) return with_definitions(std::move(path));
+    for (guard::Formula& part : shown_.shared) part = naming_.at_end(part);
+    naming_.share(shown_.shared);
     log.definitions_of_path = naming_.definitions().size();
     for (std::size_t i = 0; i < shown_.terms.size(); ++i)
       static_cast<void>(naming_.object(semantics::Location::input(i)));
@@ -90,29 +118,33 @@ class DeferredPath {
   DescribedPlaces& places_;
   const semantics::Machine& machine_;
   const semantics::Config& ended_;
+  SimplePath& simple_;
   semantics::deferred::Expansion shown_;
-  SimplePath simple_;
   std::vector<semantics::deferred::Assignment> writes_;
   Naming naming_;
 };
 
 }  // namespace
 
-PathFinding describe_deferred(DescribedPlaces& places, const semantics::Machine& machine,
-                              const semantics::Config& ended, Formulas formulas) {
-  semantics::deferred::Expansion shown{ended, {}, {}};
-  if (formulas != Formulas::brief || may_have_short_heap(machine, shown.state))
-    shown = semantics::deferred::expanded(machine, std::move(shown.state));
-  return DeferredPath(places, machine, ended, std::move(shown)).finding(formulas);
+struct DeferredPaths::Prefix {};
+
+DeferredPaths::DeferredPaths(DescribedPlaces& places, const semantics::Machine& machine)
+    : places_(places), machine_(machine) {}
+
+DeferredPaths::~DeferredPaths() = default;
+
+PathFinding DeferredPaths::finding(const semantics::Config& ended, Formulas formulas) {
+  SimplePath simple(places_.source(), machine_, ended);
+  return DeferredPath(places_, machine_, ended, simple, expansion_for(machine_, ended, formulas))
+      .finding(formulas);
 }
 
-std::pair<PathFinding, HeapPicture> describe_with_start(DescribedPlaces& places,
-                                                        const semantics::Machine& machine,
-                                                        const semantics::Config& ended,
-                                                        Formulas formulas) {
+std::pair<PathFinding, HeapPicture> DeferredPaths::with_start(const semantics::Config& ended,
+                                                              Formulas formulas) {
+  SimplePath simple(places_.source(), machine_, ended);
   DeferredPath path(
-      places, machine, ended,
-      semantics::deferred::expanded(machine, ended, semantics::deferred::Moment::entry));
+      places_, machine_, ended, simple,
+      semantics::deferred::expanded(machine_, ended, semantics::deferred::Moment::entry));
   PathFinding finding = path.finding(formulas);
   HeapPicture start = path.heap_at_entry();
   return {path.with_definitions(std::move(finding)), std::move(start)};

@@ -14,8 +14,8 @@ namespace heapsum::report {
 
 Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
   using semantics::Derivation;
-  constexpr std::size_t kLongestName = 72, kLongestRepeatedName = 16;
-  const SimplePath::Holder* holder = simple_ != nullptr ? simple_->holder_of(p) : nullptr;
+  constexpr std::size_t kLongestName = 72, kLongestHeldName = 16;
+  const Holder* holder = simple_ != nullptr ? simple_->holder_of(p) : nullptr;
   const std::string stem = holder != nullptr ? holder->stem : "r";
   const auto name = [&](semantics::Location l) { return operand(semantics::Reference(l)); };
   const auto plain = [](std::string text) { return PathText{std::move(text), {}, 0}; };
@@ -54,19 +54,42 @@ Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
                       }},
                 p.derivation->form);
   if (!p.base) return made;
-  const bool is_base_late = paths_.at(p.base.get()).is_late,
-             is_late = p.derivation && p.derivation->after > 0 && !values_->is_inside_value(p);
-  if (is_late)
-    made = {fmt::format("{}@{}", text(made), p.derivation->after), {}, 0, made.visibility};
+  const std::uint32_t after = number_of_write(p);
+  const bool is_base_late = paths_.at(p.base.get()).is_late, is_late = after > 0;
+  if (is_late) made = {fmt::format("{}@{}", text(made), after), {}, 0, made.visibility};
+  if (is_late && made.visibility == Visibility::shown) explain(p, text(made));
   has_late_names_ |= is_late;
-  const bool is_long =
-      (is_late && is_base_late) || made.start.size() > kLongestName ||
-      (holder != nullptr && holder->is_repeated && text(made).size() > kLongestRepeatedName);
+  const bool is_long = (is_late && is_base_late) || made.start.size() > kLongestName ||
+                       (holder != nullptr && text(made).size() > kLongestHeldName);
   if (is_long && &p != assigned_ && made.visibility == Visibility::shown &&
       syntax::field(program_, p.owner, p.field).type.resolved.is_reference())
     made = plain(define(stem, [whole = text(made)] { return whole; }));
   made.is_late = is_late || is_base_late;
   return made;
+}
+
+/// Returns the last shown write that the read is behind, or 0.
+std::uint32_t Naming::number_of_write(const semantics::AccessPath& p) const {
+  if (!p.derivation || p.derivation->after == 0 || values_->is_inside_value(p)) return 0;
+  if (simple_ == nullptr) return p.derivation->after;
+  return static_cast<std::uint32_t>(std::ranges::upper_bound(shown_writes_, p.derivation->after) -
+                                    shown_writes_.begin());
+}
+
+void Naming::explain(const semantics::AccessPath& late_read, std::string name) const {
+  if (simple_ == nullptr || !explains_) return;
+  std::vector<SimplePath::Case> cases = simple_->cases_of(late_read);
+  if (cases.empty()) return;
+  const auto meaning = [this, cases = std::move(cases)] {
+    std::string shown;
+    for (const auto& one : cases) {
+      if (&one != &cases.back()) shown += "if " + formula(one.guard) + " then ";
+      shown += value(one.value);
+      if (&one != &cases.back()) shown += " else ";
+    }
+    return shown;
+  };
+  unworded_.push_back({std::move(name), meaning, true});
 }
 
 std::string Naming::index_text(guard::NumberTerm index) const {
@@ -94,7 +117,7 @@ std::string Naming::define(const std::string& stem, std::function<std::string()>
   do {
     name = fmt::format("{}{}", stem, ++short_names_[stem]);
   } while (std::ranges::count(taken, name) > 0);
-  definitions_.emplace_back(name, std::move(meaning));
+  unworded_.push_back({name, std::move(meaning)});
   return name;
 }
 
@@ -132,15 +155,19 @@ void Naming::share(std::span<const guard::Formula> parts) {
     if (terms_.node(f).kind == guard::FormulaKind::conjunction) shared_.insert(f.node());
 }
 
-std::optional<Equation> Naming::assignment(const semantics::AccessPathPtr& place,
-                                           const semantics::Value& v) const {
+std::optional<PathLog::Write> Naming::assignment(std::uint32_t w,
+                                                 const semantics::AccessPathPtr& place,
+                                                 const semantics::Value& v) {
   if (values_->is_inside_value(*place)) return std::nullopt;
   assigned_ = place.get();
   const std::size_t internals = internals_shown_;
   std::string left = path(place);
   if (internals_shown_ != internals || source_.field_name(place->owner, place->field).empty())
     return std::nullopt;
-  return Equation{std::move(left), value(v)};
+  std::string right = value(v);
+  shown_writes_.push_back(w);
+  return PathLog::Write{static_cast<std::uint32_t>(shown_writes_.size()),
+                        {std::move(left), std::move(right)}};
 }
 
 std::string Naming::value(const semantics::Value& v) const {
@@ -149,14 +176,25 @@ std::string Naming::value(const semantics::Value& v) const {
   return as_it_is(std::get<guard::NumberTerm>(v));
 }
 
-std::vector<Equation> Naming::definitions() const {
-  std::vector<Equation> all;
-  // A meaning may add further definitions.
-  while (all.size() < definitions_.size()) {
-    const auto [name, meaning] = definitions_[all.size()];
-    all.push_back({name, meaning()});
+void Naming::word_meanings() const {
+  // A meaning may add further names.
+  for (; !unworded_.empty(); unworded_.pop_front()) {
+    Unworded& next = unworded_.front();
+    std::string meaning = next.meaning();
+    (next.is_late_read ? late_reads_ : definitions_)
+        .push_back({std::move(next.name), std::move(meaning)});
   }
-  return all;
+}
+
+std::vector<Equation> Naming::definitions() const {
+  word_meanings();
+  return definitions_;
+}
+
+std::vector<Equation> Naming::take_late_reads() {
+  word_meanings();
+  explains_ = false;
+  return late_reads_;
 }
 
 }  // namespace heapsum::report

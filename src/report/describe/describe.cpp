@@ -149,7 +149,7 @@ PathFinding path_in_words(DescribedPlaces& places, const Naming& naming, const C
   const syntax::Program& program = places.program();
   PathFinding path = outline_of(places, naming, ended);
   const std::vector<Event> events = ended.history.events();
-  LeastConditions said = simplest_conditions(program, naming, ended, events);
+  LeastConditions said = simplest_conditions(naming, ended, events);
   path.condition = std::move(said.texts);
   path.met = std::move(said.met);
   path.library_fields = naming.library_fields();

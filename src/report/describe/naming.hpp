@@ -2,6 +2,7 @@
 // Words for what is inside a state: access paths, objects, formulas, integer terms.
 #pragma once
 
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory_resource>
@@ -114,12 +115,16 @@ class Naming {
   [[nodiscard]] bool is_deferred() const { return config_.is_deferred(); }
   /// These conjunctions get short names.
   void share(std::span<const guard::Formula> parts);
-  /// Returns nothing for a field that reports leave out.
-  [[nodiscard]] std::optional<Equation> assignment(const semantics::AccessPathPtr& place,
-                                                   const semantics::Value& v) const;
+  /// Words write `w` of the log, and gives it the next number. Returns nothing for a field that reports leave out.
+  std::optional<PathLog::Write> assignment(std::uint32_t w, const semantics::AccessPathPtr& place,
+                                           const semantics::Value& v);
   [[nodiscard]] std::string value(const semantics::Value& v) const;
   /// Returns the meanings of the short names so far.
   [[nodiscard]] std::vector<Equation> definitions() const;
+  /// Words the meanings of the names so far.
+  void word_meanings() const;
+  /// Returns the cases of the reads behind a few writes. Names that come later get none.
+  std::vector<Equation> take_late_reads();
   [[nodiscard]] bool has_late_names() const { return has_late_names_; }
 
  private:
@@ -142,6 +147,8 @@ class Naming {
   [[nodiscard]] std::string index_text(guard::NumberTerm index) const;
   [[nodiscard]] std::string select_text(
       const std::vector<guard::Cell<semantics::Location>>& cases) const;
+  [[nodiscard]] std::uint32_t number_of_write(const semantics::AccessPath& p) const;
+  void explain(const semantics::AccessPath& late_read, std::string name) const;
   [[nodiscard]] std::string as_it_is(guard::NumberTerm t) const;
   std::string define(const std::string& stem, std::function<std::string()> meaning) const;
   std::string short_name(guard::Formula f) const;
@@ -201,7 +208,15 @@ class Naming {
   std::map<guard::Formula, semantics::AccessPathPtr> formula_names_;
   std::map<guard::NumberTerm, semantics::AccessPathPtr> integer_names_;
   std::unordered_set<std::uint32_t> shared_;  // nodes
-  mutable std::vector<std::pair<std::string, std::function<std::string()>>> definitions_;
+  struct Unworded {
+    std::string name;
+    std::function<std::string()> meaning;
+    bool is_late_read = false;
+  };
+  mutable std::deque<Unworded> unworded_;
+  mutable std::vector<Equation> definitions_, late_reads_;
+  std::vector<std::uint32_t> shown_writes_;  // of the log, in order
+  bool explains_ = true;
   mutable std::map<std::string, std::size_t> short_names_;
   mutable std::unordered_map<guard::NodeRef, std::string, guard::NodeHash> named_nodes_;
   mutable guard::Formula defined_{};  // whose meaning is being shown

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include <heapsum/report/deferred.hpp>
 #include <heapsum/semantics/expansion.hpp>
 
 namespace heapsum::report {
@@ -30,7 +31,29 @@ std::size_t guarded_fields(guard::TraceOracle& oracle, guard::Trace& trace, std:
   return count;
 }
 
+/// Beside the writes, a heap is worth its lines only if they are few.
+bool is_short(const HeapPicture& heap) {
+  constexpr std::size_t kMostObjects = 8, kMostGuards = 6, kWidestGuard = 60;
+  std::size_t guards = 0, longest = 0;
+  const auto count = [&](const FieldPicture& field) {
+    for (const Case& c : field.cases) {
+      if (field.has_plain_guards || c.guard.empty()) continue;
+      ++guards;
+      longest = std::max(longest, c.guard.size());
+    }
+  };
+  std::ranges::for_each(heap.statics, count);
+  for (const ObjectPicture& object : heap.objects) std::ranges::for_each(object.fields, count);
+  return heap.objects.size() <= kMostObjects && guards <= kMostGuards && longest <= kWidestGuard;
+}
+
 }  // namespace
+
+bool has_long_heap(const PathFinding& path) {
+  return path.log && is_complete(path.outcome) &&
+         (!path.log->has_heap || path.log->definitions.size() > path.log->definitions_of_path ||
+          !is_short(path.heap));
+}
 
 bool may_have_short_heap(const semantics::Machine& machine, semantics::Config& ended) {
   // The solver may refute many of these aliases, so the limit is well above the guards of a short heap.

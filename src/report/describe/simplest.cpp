@@ -85,13 +85,12 @@ ConditionForm by_cases(const Naming& naming, semantics::Config names, solver::Pa
 }
 
 /// The common picks, and the program's tests without what these settle.
-ConditionForm under_facts(const syntax::Program& program, const Naming& naming,
-                          std::span<const semantics::Event> events,
+ConditionForm under_facts(const Naming& naming, std::span<const semantics::Event> events,
                           std::vector<solver::PathCase> cases) {
   const std::vector<solver::PickLiteral> facts = factor_out(cases, &solver::PathCase::picks);
   const std::size_t cuts = naming.cuts();
   Conjuncts texts = pick_texts(naming, facts);
-  for (std::string& text : least_conditions(program, naming, events, facts).texts)
+  for (std::string& text : least_conditions(naming, events, facts).texts)
     texts.push_back(std::move(text));
   return {texts, naming.cuts() > cuts};
 }
@@ -120,9 +119,8 @@ std::size_t references_read(const Naming& naming, const semantics::Config& c) {
   return count;
 }
 
-Conjuncts shortest_form(const syntax::Program& program, const Naming& naming,
-                        const semantics::Config& ended, std::span<const semantics::Event> events,
-                        Conjuncts tests) {
+Conjuncts shortest_form(const Naming& naming, const semantics::Config& ended,
+                        std::span<const semantics::Event> events, Conjuncts tests) {
   const bool is_hard = is_hard_to_read(tests);
   if (!is_hard && tests.size() <= 2 * references_read(naming, ended)) return tests;
   const auto found = solver::cases_of(naming.terms(), ended.path, guards_of_choices(ended));
@@ -130,7 +128,7 @@ Conjuncts shortest_form(const syntax::Program& program, const Naming& naming,
   const ConditionForm as_tests{tests, naming.cuts() > 0}, cases = by_cases(naming, ended, *found);
   if (!is_hard) return !cases.is_cut && 2 * cases.texts.size() < tests.size() ? cases.texts : tests;
   if (found->cases.size() == 1 && !cases.is_cut) return cases.texts;
-  return std::ranges::min({under_facts(program, naming, events, found->cases), as_tests, cases}, {},
+  return std::ranges::min({under_facts(naming, events, found->cases), as_tests, cases}, {},
                           reading_cost)
       .texts;
 }
@@ -166,17 +164,16 @@ void add_facts_of_bounds(const Naming& naming, const semantics::Config& c, Conju
 
 }  // namespace
 
-LeastConditions simplest_conditions(const syntax::Program& program, const Naming& naming,
-                                    const semantics::Config& ended,
+LeastConditions simplest_conditions(const Naming& naming, const semantics::Config& ended,
                                     std::span<const semantics::Event> events) {
-  LeastConditions said = least_conditions(program, naming, events);
+  LeastConditions said = least_conditions(naming, events);
   // A lazy path is one case already, and a merged one has too many. Java's cases would show the fields of the JDK.
   if (!std::ranges::all_of(events, semantics::is_decision) ||
       naming.source().has_generated_parts() || ended.inputs.references.empty())
     return said;
   for (std::size_t i = 0; i < ended.inputs.references.size(); ++i)
     if (ended.inputs.references[i].name->number > 0) return said;
-  said.texts = shortest_form(program, naming, ended, events, std::move(said.texts));
+  said.texts = shortest_form(naming, ended, events, std::move(said.texts));
   if (!ended.heaps_left_out.is_false()) add_facts_of_bounds(naming, ended, said.texts);
   std::set<std::string> seen;
   std::erase_if(said.texts, [&](const std::string& text) { return !seen.insert(text).second; });

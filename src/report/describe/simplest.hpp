@@ -7,8 +7,7 @@
 
 namespace heapsum::report {
 
-LeastConditions simplest_conditions(const syntax::Program& program, const Naming& naming,
-                                    const semantics::Config& ended,
+LeastConditions simplest_conditions(const Naming& naming, const semantics::Config& ended,
                                     std::span<const semantics::Event> events);
 
 }  // namespace heapsum::report

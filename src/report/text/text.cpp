@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/report/deferred.hpp>
 #include <heapsum/report/writers.hpp>
 
 #include "text_layout.hpp"
@@ -138,7 +139,7 @@ void write_stats(const Tail& tail, const Ink& ink, std::ostream& out) {
 }
 
 /// The signs that need a word, where they are used.
-enum Sign : std::uint32_t { kUnread = 1, kOpen = 2, kOneOf = 4, kLate = 8 };
+enum Sign : std::uint32_t { kUnread = 1, kOpen = 2, kOneOf = 4, kLate = 8, kLongHeap = 16 };
 
 std::uint32_t signs(const PathFinding& path, const TextStyle& style) {
   std::uint32_t used = 0;
@@ -161,8 +162,9 @@ void write_legend(std::uint32_t used, const Ink& ink, std::ostream& out) {
   if (used != 0) out << '\n';
   if ((used & kLate) != 0)
     out << ink.faint(
-               "a.f@2: the field after write 2, which may have changed it; a.f: the field at the "
-               "start")
+               "a.f: the field at the start; a.f@2: the field after write 2, which differs from "
+               "a.f only if\n  one of the writes up to 2 went to the same object, perhaps under "
+               "another name")
         << '\n';
   if ((used & kOpen) != 0)
     out << ink.faint("a | b: the input may hold either there, as far as the condition allows")
@@ -171,6 +173,12 @@ void write_legend(std::uint32_t used, const Ink& ink, std::ostream& out) {
     out << ink.faint("one of a, b: conditions too long to read say which; --verbose shows them")
         << '\n';
   if ((used & kUnread) != 0) out << ink.faint("?: never read, so it may hold anything") << '\n';
+  if ((used & kLongHeap) != 0)
+    out << ink.faint(
+               fmt::format("only the first {} paths have an example; --path N shows that of a "
+                           "later one",
+                           kIllustratedPaths))
+        << '\n';
 }
 
 class TextWriter final : public Writer {
@@ -179,19 +187,26 @@ class TextWriter final : public Writer {
       : Writer(out), style_(style), ink_(style.color) {}
 
   [[nodiscard]] Formulas formulas() const override {
-    return style_.verbose ? Formulas::shortened : Formulas::brief;
+    if (style_.verbose) return Formulas::shortened;
+    return paths() < kIllustratedPaths ? Formulas::illustrated : Formulas::brief;
   }
 
   [[nodiscard]] RenderedPath rendered(const PathFinding& path) const override {
     RenderedPath made = report::rendered(path, style_);
-    if (shows_heap(path, style_)) made.signs = signs(path, style_);
+    if (shows_heap(path, style_)) {
+      made.signs = signs(path, style_);
+    } else if (has_long_heap(path)) {
+      made.signs = kLongHeap;
+    }
     if (path.log && path.log->has_late_reads) made.signs |= kLate;
     return made;
   }
 
  private:
   void open(const Head& head) override { write_header(head, ink_, out()); }
-  void before(const RenderedPath& path) override { used_ |= path.signs; }
+  void before(const RenderedPath& path) override {
+    used_ |= paths() < kIllustratedPaths ? path.signs & ~kLongHeap : path.signs;
+  }
   void close(const Head& head, const Tail& tail) override {
     write_legend(used_, ink_, out());
     write_summary(head.options, tail, ink_, out());

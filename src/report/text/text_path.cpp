@@ -20,6 +20,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/report/check.hpp>
+#include <heapsum/report/deferred.hpp>
 
 namespace heapsum::report {
 
@@ -150,16 +151,15 @@ void write_roots(const PathFinding& path, const TextStyle& style, const Ink& ink
     if (style.verbose || !field.is_blank) write_root(field, style, statics);
 }
 
-void write_heap(const PathFinding& path, const TextStyle& style, const Ink& ink, std::string& out) {
+void write_objects(const HeapPicture& heap, const TextStyle& style, const Ink& ink, Block& block) {
   std::size_t names = 0, classes = 0;
-  for (const ObjectPicture& object : path.heap.objects) {
+  for (const ObjectPicture& object : heap.objects) {
     if (object.fields.empty()) continue;
     names = std::max(names, std::min(columns(object.name), kWidestName));
     classes = std::max(classes, columns(object.of));
   }
   const std::size_t margin = names + classes + 4;
-  Block block("heap", ink, out);
-  for (const ObjectPicture& object : path.heap.objects) {
+  for (const ObjectPicture& object : heap.objects) {
     const std::size_t room = kLineWidth - std::min(kLineWidth - kNarrowest, kIndent + margin);
     std::string start =
         fmt::format("{}  {}  ", ink.name(padded(object.name, names)), padded(object.of, classes));
@@ -168,6 +168,29 @@ void write_heap(const PathFinding& path, const TextStyle& style, const Ink& ink,
       start.assign(margin, ' ');
     }
   }
+}
+
+/// The parameters keep their values, so only the first picture of an example has them.
+std::string example_text(const PathExample& example, const TextStyle& style, const Ink& ink) {
+  std::string out;
+  const auto write_heap = [&](const HeapPicture& heap, Block& block) {
+    for (const FieldPicture& field : heap.statics)
+      if (!field.is_blank) write_root(field, style, block);
+    write_objects(heap, style, ink, block);
+  };
+  Block before("example", ink, out);
+  before.line("one input that takes this path");
+  for (const FieldPicture& root : example.before.roots) write_root(root, style, before);
+  write_heap(example.before, before);
+  Block after("final", ink, out);
+  const bool is_unchanged = example.before.objects == example.after.objects &&
+                            example.before.statics == example.after.statics;
+  after.line(is_unchanged ? "the heap of that input is unchanged"
+                          : "the heap that it leaves; objects keep their names from the input");
+  if (example.after.roots.size() > example.before.roots.size())
+    write_root(example.after.roots.back(), style, after);
+  if (!is_unchanged) write_heap(example.after, after);
+  return out;
 }
 
 std::string result_text(const PathFinding& path) {
@@ -244,24 +267,8 @@ void write_decisions(const std::vector<Decision>& decisions, const Ink& ink, std
                            place_text(d.where)));
 }
 
-void write_lines(Block block, const std::vector<std::string>& texts) {
+void write_lines(Block& block, const std::vector<std::string>& texts) {
   for (const std::string& text : texts) block.lines(text, 4);
-}
-
-/// Beside the writes, a heap is worth its lines only if they are few.
-bool is_short(const HeapPicture& heap) {
-  constexpr std::size_t kMostObjects = 8, kMostGuards = 6, kWidestGuard = 60;
-  std::size_t guards = 0, longest = 0;
-  const auto count = [&](const FieldPicture& field) {
-    for (const Case& c : field.cases) {
-      if (field.has_plain_guards || c.guard.empty()) continue;
-      ++guards;
-      longest = std::max(longest, c.guard.size());
-    }
-  };
-  std::ranges::for_each(heap.statics, count);
-  for (const ObjectPicture& object : heap.objects) std::ranges::for_each(object.fields, count);
-  return heap.objects.size() <= kMostObjects && guards <= kMostGuards && longest <= kWidestGuard;
 }
 
 /// More than people read.
@@ -308,11 +315,7 @@ std::vector<std::string> definition_texts(std::span<const Equation> definitions)
 }
 
 bool shows_heap(const PathFinding& path, const TextStyle& style) {
-  if (path.log && !style.verbose &&
-      (path.log->definitions.size() > path.log->definitions_of_path || !is_short(path.heap)))
-    return false;
-  return style.verbose ||
-         (path.outcome != OutcomeKind::cut && path.outcome != OutcomeKind::excluded);
+  return style.verbose || (is_complete(path.outcome) && !has_long_heap(path));
 }
 
 RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
@@ -329,23 +332,32 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
   write_conditions(path, when);
   if (path.log) {
     const std::span<const Equation> definitions = path.log->definitions;
-    write_lines(Block("writes", ink, out), write_texts(*path.log));
-    write_lines(Block("where", ink, out),
+    Block writes("writes", ink, out), where("where", ink, out);
+    write_lines(writes, write_texts(*path.log));
+    write_lines(where,
                 definition_texts(style.verbose ? definitions
                                                : definitions.first(path.log->definitions_of_path)));
+    write_lines(where, definition_texts(path.log->late_reads));
   }
   Block bound("bound", ink, out);
   if (path.heaps_left_out) bound.line("larger inputs are left out of this path");
   if (path.log && !path.log->forced_alias.empty())
     bound.lines("--k forces an alias at or before " + path.log->forced_alias, 2);
+  Block heap("heap", ink, out);
   if (shows_heap(path, style)) {
     write_roots(path, style, ink, out);
-    write_heap(path, style, ink, out);
+    write_objects(path.heap, style, ink, heap);
+  } else if (is_complete(path.outcome)) {
+    heap.line("too long to show for all inputs; -v shows it");
   }
   if (style.verbose && !path.decisions.empty()) write_decisions(path.decisions, ink, out);
   if (path.witness) write_witness(*path.witness, ink, out);
   const std::size_t number_at = 1 + title.find(kTitle) + kTitle.size();
-  return {std::move(out), {static_cast<std::uint32_t>(number_at)}};
+  const std::string example = path.example ? example_text(*path.example, style, ink) : "";
+  out += example;
+  return {.bytes = std::move(out),
+          .number_at = {static_cast<std::uint32_t>(number_at)},
+          .example_bytes = static_cast<std::uint32_t>(example.size())};
 }
 
 }  // namespace heapsum::report

@@ -7,12 +7,13 @@ namespace {
 
 class FirstShape {
  public:
-  FirstShape(const Machine& machine, Config c)
+  FirstShape(const Machine& machine, Config c, Shape order)
       : terms_(machine.terms()),
         oracle_(*machine.oracle().traces()),
         view_(oracle_.view()),
         reporting_(oracle_),
-        c_(std::move(c)) {
+        c_(std::move(c)),
+        order_(order) {
     view_.follow(c_.trace);
   }
 
@@ -64,6 +65,7 @@ class FirstShape {
     for (TermId y = 0; y <= t; ++y)
       if (oracle_.representative(c_.trace, y) == y && !oracle_.are_apart(c_.trace, t, y))
         facts.push_back({Fact::Form::is, t, y});
+    if (order_ == Shape::unshared) std::ranges::rotate(facts, facts.end() - 1);
     return take_first(facts);
   }
 
@@ -118,13 +120,14 @@ class FirstShape {
   guard::TraceView& view_;
   Reporting reporting_;
   Config c_;
+  Shape order_;
   std::vector<Location> locations_;  // by term
 };
 
 }  // namespace
 
-std::optional<Config> first_shape(const Machine& machine, Config c) {
-  return FirstShape(machine, std::move(c)).run();
+std::optional<Config> first_shape(const Machine& machine, Config c, Shape order) {
+  return FirstShape(machine, std::move(c), order).run();
 }
 
 }  // namespace heapsum::semantics::deferred

@@ -13,26 +13,27 @@ using semantics::AccessPathPtr;
 using semantics::Location;
 
 SimplePath::SimplePath(const FrontEnd& source, const semantics::Machine& machine,
-                       const semantics::Config& ended, semantics::deferred::Expansion& shown)
-    : program_(machine.program()),
+                       const semantics::Config& ended)
+    : source_(source),
+      program_(machine.program()),
       view_(machine.oracle().traces()->view()),
       ended_(ended),
       events_(ended.history.with_conditions()) {
   constexpr int kMostPasses = 3;
-  view_.follow(shown.state.trace);
+  view_.follow(ended.trace);
   for (int pass = 0; pass < kMostPasses && (!pass_ || pass_->tests.has_late_fact()); ++pass)
-    pass_ = std::make_unique<Translation>(source, machine, ended.trace.newest->size, events_,
-                                          pass_.get());
+    pass_ = std::make_unique<Translation>(source, machine, ended.trace, events_, pass_.get());
+}
+
+void SimplePath::add_heap(semantics::deferred::Expansion& shown) {
+  view_.follow(shown.state.trace);
   pass_->add_rest();
-  add_private_fields(source);
-  for (std::uint32_t w = 1; w <= pass_->log.size(); ++w)
-    numbers_.push_back(numbers_.back() + (pass_->log[w].is_hidden ? 0 : 1));
-  find_holders(source);
+  add_private_fields();
   name_objects(shown);
 }
 
 /// Adds the allocated objects that the writes, the result or a select lead to.
-void SimplePath::add_private_fields(const FrontEnd& source) {
+void SimplePath::add_private_fields() {
   if (ended_.heap.made_count() == 0) return;
   const NameTable& names = pass_->names;
   semantics::BreadthFirst<NameId> reached;
@@ -43,7 +44,7 @@ void SimplePath::add_private_fields(const FrontEnd& source) {
   };
   // The JDK's static fields lead to tables of hundreds of elements.
   const auto is_shown = [&](const Name& place) {
-    return !source.field_name(place.owner, place.slot).empty();
+    return !source_.field_name(place.owner, place.slot).empty();
   };
   std::uint32_t scanned = 0;
   const auto scan_writes = [&] {
@@ -130,58 +131,60 @@ void SimplePath::name_objects(semantics::deferred::Expansion& shown) {
     shown.state.heap.put_name(Location::input(i), path(objects[i]));
 }
 
-std::vector<semantics::Event> SimplePath::tests() {
-  using Kind = semantics::Event::Kind;
-  const NameTable& names = pass_->names;
+std::vector<SimplePath::Line> SimplePath::lines() const {
   const std::vector<ShownTests::Test>& tests = pass_->tests.all();
-  std::vector<std::pair<std::size_t, std::size_t>> order;
-  order.reserve(tests.size());
-  for (const ShownTests::Test& test : tests) order.emplace_back(test.event, order.size());
-  if (!std::ranges::is_sorted(order)) std::ranges::sort(order);
-  std::vector<semantics::Event> all;
-  all.reserve(tests.size());
-  for (const auto& [event, at] : order) {
-    const ShownTests::Test& test = tests[at];
-    semantics::Event& e = all.emplace_back(events_[event]);
-    e.forced = false;
-    e.added = test.formula;
-    const auto atom = names.name_of(test.formula);
-    const Name::Key key = atom ? names[*atom].key : Name::Key{};
-    if (key.form == Name::Form::same) {
-      const bool is_mirrored = test.left == key.detail;
-      e.kind = Kind::equality;
-      e.result = !test.formula.negated();
-      e.left = semantics::Reference(location(is_mirrored ? key.detail : key.base));
-      e.right = semantics::Reference(location(is_mirrored ? key.base : key.detail));
-      continue;
-    }
-    if (e.kind == Kind::equality || e.kind == Kind::null_check) e.kind = Kind::branch;
-    e.left = key.form == Name::Form::among ? semantics::Reference(location(key.base))
-                                           : std::get<semantics::Reference>(at_end(e.left));
-    e.right = {};
-  }
+  std::vector<Line> all;
+  all.reserve(tests.size() + pass_->log.size());
+  for (std::uint32_t i = 0; i < tests.size(); ++i)
+    all.push_back({Line::Kind::test, i, tests[i].event + 1});
+  for (std::uint32_t w = 1; w <= pass_->log.size(); ++w)
+    if (const WriteLog::Write& write = pass_->log[w]; !write.is_hidden)
+      all.push_back({Line::Kind::write, w, write.events, written(write)});
+  std::ranges::stable_sort(all, {}, &Line::events);
   return all;
 }
 
-std::vector<semantics::deferred::Assignment> SimplePath::writes() {
-  std::vector<semantics::deferred::Assignment> all;
-  all.reserve(numbers_.back());
-  for (std::uint32_t w = 1; w <= pass_->log.size(); ++w) {
-    const WriteLog::Write& write = pass_->log[w];
-    if (write.is_hidden) continue;
-    // The place has an access path of its own, since that of its content may get a short name.
-    path(pass_->names[write.place].key.base);
-    // A later test may have equated the value with one that depends on no write.
-    const Content simpler = pass_->names.simplest(write.value);
-    const auto name = pass_->names.name_of(simpler);
-    const auto* number = std::get_if<guard::NumberTerm>(&simpler);
-    const auto* truth = std::get_if<guard::Formula>(&simpler);
-    const bool is_plain = name                ? pass_->names[*name].is_plain
-                          : number != nullptr ? number->is_literal()
-                                              : truth->is_constant();
-    all.push_back({new_path(write.place), shown(is_plain ? simpler : write.value)});
+/// A later test may have equated the value with one that depends on no write.
+Content SimplePath::written(const WriteLog::Write& write) const {
+  const Content simpler = pass_->names.simplest(write.value);
+  const auto name = pass_->names.name_of(simpler);
+  const auto* number = std::get_if<guard::NumberTerm>(&simpler);
+  const auto* truth = std::get_if<guard::Formula>(&simpler);
+  const bool is_plain = name                ? pass_->names[*name].is_plain
+                        : number != nullptr ? number->is_literal()
+                                            : truth->is_constant();
+  return is_plain ? simpler : write.value;
+}
+
+semantics::Event SimplePath::test(const Line& line) const {
+  using Kind = semantics::Event::Kind;
+  const NameTable& names = pass_->names;
+  const ShownTests::Test& test = pass_->tests.all()[line.index];
+  semantics::Event e = events_[test.event];
+  e.forced = false;
+  e.added = test.formula;
+  const auto atom = names.name_of(test.formula);
+  const Name::Key key = atom ? names[*atom].key : Name::Key{};
+  if (key.form == Name::Form::same) {
+    const bool is_mirrored = test.left == key.detail;
+    e.kind = Kind::equality;
+    e.result = !test.formula.negated();
+    e.left = semantics::Reference(location(is_mirrored ? key.detail : key.base));
+    e.right = semantics::Reference(location(is_mirrored ? key.base : key.detail));
+    return e;
   }
-  return all;
+  if (e.kind == Kind::equality || e.kind == Kind::null_check) e.kind = Kind::branch;
+  e.left = semantics::Reference(
+      location(key.form == Name::Form::among ? key.base : pass_->subject_of(test.event)));
+  e.right = {};
+  return e;
+}
+
+semantics::deferred::Assignment SimplePath::write(const Line& line) {
+  const NameId place = pass_->log[line.index].place;
+  // The place has an access path of its own, since that of its content may get a short name.
+  path(pass_->names[place].key.base);
+  return {new_path(place), shown(line.value)};
 }
 
 bool SimplePath::writes_at_symbolic_index() const {
@@ -220,8 +223,13 @@ const AccessPathPtr& SimplePath::path(NameId id) {
   if (paths_[id]) return paths_[id];
   std::vector<NameId> bases;
   for (NameId at = id; lacks_base(at);) at = bases.emplace_back(names[at].key.base);
-  for (; !bases.empty(); bases.pop_back()) paths_[bases.back()] = new_path(bases.back());
-  return paths_[id] = new_path(id);
+  const auto add = [&](NameId at) {
+    paths_[at] = new_path(at);
+    if (!names[at].is_plain) late_names_.emplace(paths_[at].get(), at);
+  };
+  for (; !bases.empty(); bases.pop_back()) add(bases.back());
+  add(id);
+  return paths_[id];
 }
 
 AccessPathPtr SimplePath::new_path(NameId id) const {
@@ -249,8 +257,8 @@ semantics::Derivation SimplePath::derivation(NameId id) const {
     case Name::Form::object: return {semantics::Derivation::Allocated{location(id)}};
     case Name::Form::parameter: break;
     case Name::Form::read:
-      if (key.index.is_literal() && key.index.value() >= 0) return {.after = numbers_[key.after]};
-      return {semantics::Derivation::Index{key.index}, numbers_[key.after]};
+      if (key.index.is_literal() && key.index.value() >= 0) return {.after = key.after};
+      return {semantics::Derivation::Index{key.index}, key.after};
     case Name::Form::same:
       return {semantics::Derivation::Same{location(key.base), location(key.detail)}};
     case Name::Form::select: {

@@ -66,6 +66,11 @@ void ShownTests::add(const Test& test) {
   has_fact_[test.event] = 1;
 }
 
+void ShownTests::add_alias(const Test& fact) {
+  show(fact);
+  has_late_fact_ = true;
+}
+
 void ShownTests::show(const Test& test) {
   if (test.formula.is_true()) return;
   all_.push_back(test);
@@ -151,7 +156,6 @@ std::optional<NameId> ShownTests::late_read_in(NumberTerm t, int depth) const {
   return left ? left : late_read_in(terms_.node(t).right, depth - 1);
 }
 
-/// Returns a read behind a write, if the atom has one near its top.
 std::optional<NameId> ShownTests::late_read_in(Formula f) const {
   if (const auto id = names_.name_of(f)) {
     const Name::Key& key = names_[*id].key;
@@ -190,7 +194,6 @@ Formula ShownTests::replaced(Formula f, NameId read, const Content& by) {
   return f.negated() ? !result : result;
 }
 
-/// Returns no case if there are too many, or if a report could not state when one applies.
 std::vector<guard::Cell<Content>> ShownTests::cases_of(NameId read) {
   constexpr std::size_t kMostWrites = 3, kMostLooks = 32;
   const NameId place = names_.like(names_[read], names_[read].key.base, 0);

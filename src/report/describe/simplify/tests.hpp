@@ -29,6 +29,13 @@ class ShownTests {
   /// Begins with the facts of an earlier pass over the same path.
   void add_facts_of(const ShownTests& earlier);
   void add(const Test& test);
+  /// Adds an equation or a difference of plain names that the tests imply.
+  void add_alias(const Test& fact);
+  /// Returns a read behind a write, if the atom has one near its top.
+  [[nodiscard]] std::optional<NameId> late_read_in(guard::Formula f) const;
+  /// Returns the values of such a read; the first whose guard holds applies. Returns no case if there are too many, or if a
+  /// report could not state when one applies.
+  std::vector<guard::Cell<guard::Content>> cases_of(NameId read);
 
   /// True if a fact says all that the event's test says.
   [[nodiscard]] bool has_fact_for(std::size_t event) const {
@@ -48,8 +55,6 @@ class ShownTests {
   [[nodiscard]] bool is_shown(NameId id) const;
 
   bool split(const Test& test);
-  std::vector<guard::Cell<guard::Content>> cases_of(NameId read);
-  [[nodiscard]] std::optional<NameId> late_read_in(guard::Formula f) const;
   [[nodiscard]] std::optional<NameId> late_read_in(guard::NumberTerm t, int depth) const;
   guard::Formula replaced(guard::Formula f, NameId read, const guard::Content& by);
   guard::NumberTerm replaced(guard::NumberTerm t, NameId read, guard::NumberTerm by, int depth);

@@ -18,19 +18,25 @@ guard::TermId unconditional(const guard::TraceView& view, guard::TermId t) {
 }
 
 Translation::Translation(const FrontEnd& source, const semantics::Machine& machine,
-                         std::size_t links, std::span<const semantics::Event> events,
+                         const guard::Trace& trace, std::span<const semantics::Event> events,
                          const Translation* earlier)
     : ranges(machine.terms()),
       names(machine.program(), machine.terms(), machine.oracle().traces()->view()),
       tests(source, names, ranges, log),
+      source_(source),
       terms_(machine.terms()),
       view_(machine.oracle().traces()->view()),
+      trace_{trace.newest},
       events_(events) {
   references_.reserve(view_.terms.size());
   bools_.reserve(view_.bools.size());
   numbers_.reserve(view_.numbers.size());
-  if (earlier != nullptr) tests.add_facts_of(earlier->tests);
-  for (; link_ < links; ++link_) {
+  if (earlier != nullptr) {
+    tests.add_facts_of(earlier->tests);
+  } else {
+    aliases_.emplace(*machine.oracle().traces());
+  }
+  for (; link_ < trace.newest->size; ++link_) {
     names.set_time(static_cast<std::uint32_t>(link_));
     std::visit([&](const auto& entry) { this->add(entry); }, view_.links[link_]->entry);
   }
@@ -49,8 +55,20 @@ NameId Translation::place_of(const guard::Place& place, std::optional<NumberTerm
 
 Content Translation::read(const guard::Place& place, const Content* traced) {
   const bool is_conditional = unconditional(view_, place.base) != place.base;
-  return log.read(place_of(place), writes_[place.after],
-                  is_conditional ? WriteLog::Moment::other : moment_, traced);
+  const Content found = log.read(place_of(place), writes_[place.after],
+                                 is_conditional ? WriteLog::Moment::other : moment_, traced);
+  if (note_late_read(found) && aliases_) aliases_->add(place);
+  return found;
+}
+
+/// Returns true if the value is a read behind a write that the path has not made before.
+bool Translation::note_late_read(const Content& v) {
+  const auto id = names.name_of(v);
+  if (!id || names[*id].key.after == 0 || moment_ != WriteLog::Moment::present ||
+      late_reads.contains(*id))
+    return false;
+  late_reads.emplace(*id, tests.cases_of(*id));
+  return true;
 }
 
 void Translation::add(const guard::Term& term) {
@@ -95,7 +113,7 @@ void Translation::add(const guard::Write& write) {
   // A constant has had its content from the start, and an allocated object the default values.
   if (write.cause == program ||
       (names.is_allocated(names[place].key.base) && content != names.default_of(place)))
-    log.write(place, content);
+    log.write(place, content, event_);
   writes_.push_back(log.last(place));
 }
 
@@ -103,13 +121,17 @@ void Translation::add(const guard::Element& element) {
   const NumberTerm index = std::get<NumberTerm>(value(Content(element.index)));
   const NameId place = place_of(element.place, index);
   if (element.is_write) {
-    log.write(place, value(element.value));
+    log.write(place, value(element.value), event_);
     for (std::size_t w = std::exchange(first_part_, guard::kAbsent); w < writes_.size(); ++w)
       writes_[w] = log.last(place);
     return;
   }
   // The read takes the place of its case for each element.
-  const auto own = [&] { return log.read(place, writes_[element.place.after], moment_, nullptr); };
+  const auto own = [&] {
+    const Content found = log.read(place, writes_[element.place.after], moment_, nullptr);
+    note_late_read(found);
+    return found;
+  };
   if (const auto* t = std::get_if<guard::TermId>(&element.value)) {
     if (view_.terms[*t].cases && names[references_[*t]].key.form == Name::Form::select)
       references_[*t] = std::get<NameId>(own());
@@ -128,13 +150,59 @@ void Translation::add(const guard::Literal& literal) {
 }
 
 void Translation::add_test(std::size_t event) {
-  if (tests.has_fact_for(event)) return;
   const semantics::Event& e = events_[event];
+  const semantics::Location left = e.left.location();
+  subjects_.push_back(left.is_symbolic() ? names.simplest(references_[left.index()])
+                                         : names.object(left, guard::kNoKind));
+  if (tests.has_fact_for(event)) return;
   ShownTests::Test test{event, std::get<Formula>(value(Content(e.added)))};
   if (e.kind == semantics::Event::Kind::equality || e.kind == semantics::Event::Kind::null_check)
-    if (const auto t = semantics::deferred::term_at(view_, e.left.location()); t != guard::kAbsent)
-      test.left = names.simplest(references_[t]);
+    test.left = subjects_.back();
   tests.add(test);
+  if (is_decision(e)) add_holders(event);
+  if (aliases_ && link_ < view_.links.size())
+    add_decided_aliases(event, tests.late_read_in(test.formula) ? OpenAliases::Test::of_late_read
+                                                                : OpenAliases::Test::other);
+}
+
+/// A reference that the test has equated with a plain one appears in this test only, and so needs no short name.
+void Translation::add_holders(std::size_t event) {
+  const semantics::Event& e = events_[event];
+  for (const HeldValue& held : held_values(source_.program(), terms_, e)) {
+    if (held.variable == nullptr) continue;
+    const auto note = [&](auto& holders, const auto& key) {
+      if (holders.contains(key) || !source_.is_users(e.where)) return;
+      if (std::string stem = stem_of(source_, *held.variable); !stem.empty())
+        holders.emplace(key, Holder{std::move(stem), event});
+    };
+    if (const auto* r = std::get_if<semantics::Reference>(&held.value)) {
+      if (!r->is_certain() || !r->location().is_symbolic()) continue;
+      const NameId id = names.simplest(references_[r->location().index()]);
+      if (!names[id].is_plain) note(holders_of_references, id);
+    } else if (const NumberTerm t = std::get<NumberTerm>(held.value);
+               !t.is_literal() && terms_.node(t).kind != guard::NumberKind::symbol) {
+      const NumberTerm number = std::get<NumberTerm>(value(Content(t)));
+      if (has_many_operands(terms_, number)) note(holders_of_numbers, number);
+    }
+  }
+}
+
+void Translation::add_decided_aliases(std::size_t event, OpenAliases::Test test) {
+  for (const OpenAliases::Pair pair : aliases_->wanted(test)) {
+    const NameId a = names.simplest(references_[pair.read]);
+    const NameId b = names.simplest(references_[pair.written]);
+    // A difference between names behind writes would be no easier to read than the test.
+    const Formula same = names[a].is_plain && names[b].is_plain ? names.same(a, b) : guard::no();
+    if (!same.is_constant()) {
+      const bool is_last = link_ + 1 == view_.links.size();
+      const auto is_same =
+          aliases_->decide(pair, is_last ? trace_.newest : view_.links[link_ + 1]->before);
+      view_.follow(trace_);
+      if (!is_same) continue;
+      tests.add_alias({event, *is_same ? same : !same, a});
+    }
+    aliases_->close(pair);
+  }
 }
 
 Content Translation::value(const semantics::Value& v) {

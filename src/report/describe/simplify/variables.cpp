@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "describe/simplify/variables.hpp"
 
+#include <algorithm>
 #include <cctype>
+#include <vector>
 
 namespace heapsum::report {
 namespace {
@@ -56,6 +58,19 @@ std::array<HeldValue, 2> held_values(const syntax::Program& program, const guard
       e->op == syntax::CompareOp::less || e->op == syntax::CompareOp::greater_equal;
   return {{{variable_at(program, e->left), is_in_order ? less.left : less.right},
            {variable_at(program, e->right), is_in_order ? less.right : less.left}}};
+}
+
+bool has_many_operands(const guard::Terms& terms, guard::NumberTerm whole) {
+  constexpr std::size_t kManyOperands = 4, kMostLooks = 32;
+  std::vector<guard::NumberTerm> seen{whole};
+  std::size_t operands = 1;
+  for (std::size_t i = 0; i < std::min(seen.size(), kMostLooks) && operands < kManyOperands; ++i) {
+    if (seen[i].is_literal()) continue;
+    const guard::NumberNode& n = terms.node(seen[i]);
+    if (!n.left.is_literal() && !n.right.is_literal()) ++operands;
+    seen.insert(seen.end(), {n.left, n.right});
+  }
+  return operands >= kManyOperands;
 }
 
 std::string stem_of(const FrontEnd& source, const std::string& variable) {

@@ -10,6 +10,12 @@
 
 namespace heapsum::report {
 
+/// A variable of the source, for a short name.
+struct Holder {
+  std::string stem;
+  std::size_t event = 0;  // the test at which it held the value
+};
+
 struct HeldValue {
   const std::string* variable = nullptr;  // null: the operand is not a variable
   semantics::Value value{};
@@ -17,6 +23,8 @@ struct HeldValue {
 
 std::array<HeldValue, 2> held_values(const syntax::Program& program, const guard::Terms& terms,
                                      const semantics::Event& test);
+
+bool has_many_operands(const guard::Terms& terms, guard::NumberTerm whole);
 
 /// Returns the letters of the variable's name in the source, or nothing if the variable is generated.
 std::string stem_of(const FrontEnd& source, const std::string& variable);

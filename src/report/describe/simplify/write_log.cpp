@@ -63,7 +63,7 @@ bool WriteLog::holds(NameId place, const guard::Content& value, const Place& kno
   return after == 0 && has_name && names_.simplest(at_start(place)) == value;
 }
 
-void WriteLog::write(NameId place, const guard::Content& value) {
+void WriteLog::write(NameId place, const guard::Content& value, std::size_t events) {
   const Place known = state_of(place);
   if (holds(place, value, known)) return;
   Field& field = fields_[names_[place].key.detail];
@@ -74,7 +74,7 @@ void WriteLog::write(NameId place, const guard::Content& value) {
     // The write may restore what the hidden one has overwritten.
     if (holds(place, value, {})) return;
   }
-  writes_.push_back({place, value, field.last});
+  writes_.push_back({place, value, field.last, events});
   field.last = size();
   state_of(place) = {value, size(), size()};
 }

@@ -18,6 +18,7 @@ class WriteLog {
     NameId place = 0;  // the field at the start
     guard::Content value{};
     std::uint32_t before = 0;  // the write to the same field of any object
+    std::size_t events = 0;    // so many came before it
     bool is_hidden = false;
   };
   /// A read is of the present state, unless it is conditional or serves the picture of the heap.
@@ -31,9 +32,11 @@ class WriteLog {
 
   /// Returns the last write to the field, of any object.
   std::uint32_t last(NameId place) { return fields_[names_[place].key.detail].last; }
-  void write(NameId place, const guard::Content& value);
+  void write(NameId place, const guard::Content& value, std::size_t events);
   /// Adds a write that no read is behind.
-  void append(NameId place, const guard::Content& value) { writes_.push_back({place, value}); }
+  void append(NameId place, const guard::Content& value) {
+    writes_.push_back({place, value, 0, SIZE_MAX});
+  }
   /// The writes after `last` are known to miss the place.
   guard::Content read(NameId place, std::uint32_t last, Moment moment,
                       const guard::Content* traced);
