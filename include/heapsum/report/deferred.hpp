@@ -11,6 +11,8 @@
 
 namespace heapsum::report {
 
+/// Translates and words the prefix that a path shares with the one before it only once. A finding depends on its own state alone,
+/// so the states may come in any order.
 class DeferredPaths {
  public:
   /// Both must outlive it. The machine makes the states.
@@ -26,6 +28,8 @@ class DeferredPaths {
 
  private:
   struct Prefix;
+
+  std::unique_ptr<Prefix> take_at(const semantics::Config& ended);
 
   DescribedPlaces& places_;
   const semantics::Machine& machine_;

@@ -70,11 +70,14 @@ class Comparison {
 
   void check_log(const report::PathLog& log) {
     for (const report::Equation& definition : log.definitions) read_(definition.right);
+    for (const auto& [name, cases] : log.late_reads)
+      require(read_(name).is(read_(cases)), name + " is not " + cases);
     for (const report::PathLog::Write& write : log.writes) read_(write.assignment.right);
     require(!has_result() || read_(log.result).is(result()), "the result is not " + log.result);
     check_final_fields("the list of writes", [&](const Value& holder, const std::string& name) {
       return read_.read(holder, name, SIZE_MAX);
     });
+    tally_["late reads"] += log.late_reads.size();
     tally_["writes"] += log.writes.size();
     tally_["short names"] += log.definitions.size();
   }
@@ -181,6 +184,7 @@ TEST_P(PrintedPaths, OfProgramsWithMuchToSimplifyAgreeWithConcreteRuns) {
   report(tally);
   EXPECT_LE(tally[kSkipped] * 5, count);
   EXPECT_GT(tally["inputs"], 10 * count);
+  EXPECT_EQ(tally["late reads"] > count, GetParam() == task::Sets::deferred);
 }
 
 TEST_P(PrintedPaths, OfRareProgramsAgreeWithConcreteRuns) { expect_of_rare_programs(trial()); }

@@ -105,6 +105,16 @@ void Conditions::assume(const Event& e) {
   if (!e.added.is_constant()) assumed_.push_back(e.added);
 }
 
+void Conditions::truncate(Size size) {
+  all_.resize(size.shown);
+  conjuncts_.resize(all_.empty() ? 0 : all_.back().conjuncts_end);
+  compared_.resize(conjuncts_.size());
+  assumed_.resize(size.assumed);
+  if (known_count_ <= size.assumed) return;
+  known_.emplace(terms_);
+  known_count_ = 0;
+}
+
 const guard::Settled& Conditions::known() {
   for (; known_count_ < assumed_.size(); ++known_count_) known_->add(assumed_[known_count_]);
   return *known_;
@@ -125,7 +135,11 @@ bool Conditions::word(const Naming& naming, const Event& e) {
               .text = in_names(source.program(), naming, e, events_)};
   std::vector<Formula> conjuncts;
   if (c.text.empty()) {
-    const guard::Settled& settled = known();
+    // With deferred sets, the earlier tests have simplified an atom already.
+    const bool is_simplest =
+        naming.is_deferred() &&
+        (terms_.node(e.added).kind == guard::FormulaKind::symbol || naming.shows_as_it_is(e.added));
+    const guard::Settled& settled = is_simplest ? nothing_ : known();
     c.text = naming.formula(e.added, settled);
     conjuncts = naming.conjuncts_shown(e.added, settled);
     if (std::erase_if(conjuncts, [&](Formula f) { return naming.is_internal(f); }) > 0) {
@@ -173,7 +187,9 @@ LeastConditions Conditions::least_texts(const Naming& naming) const {
     for (const std::optional<Said>& s : own)
       if (s) left.push_back(*s);
     if (left.empty()) continue;
-    for (; seen < c.assumed; ++seen) before.add(assumed_[seen]);
+    const auto is_formula = [](const Said& s) { return std::holds_alternative<Formula>(s); };
+    if (std::ranges::any_of(left, is_formula))
+      for (; seen < c.assumed; ++seen) before.add(assumed_[seen]);
     least.texts.push_back(naming.conjunction(left, before));
   }
   return least;

@@ -23,6 +23,10 @@ struct LeastConditions {
 /// The conditions of a path, each in words given those before it.
 class Conditions {
  public:
+  struct Size {
+    std::size_t shown = 0, assumed = 0;
+  };
+
   /// A join must be one of the events, which outlive it. What the facts settle is left out.
   explicit Conditions(const guard::Terms& terms, std::span<const semantics::Event> events = {},
                       std::span<const solver::PickLiteral> facts = {});
@@ -31,6 +35,10 @@ class Conditions {
   bool add(const Naming& naming, const semantics::Event& e);
   /// Takes the event's condition for known, and does not show it.
   void assume(const semantics::Event& e);
+
+  [[nodiscard]] Size size() const { return {all_.size(), assumed_.size()}; }
+  /// Removes the events that came after it had this size. It must have no facts.
+  void truncate(Size size);
 
   [[nodiscard]] std::vector<std::string> texts() const;
   /// Returns them together, with the least (least.hpp), and the flows that came together one by one.
@@ -57,6 +65,7 @@ class Conditions {
   std::vector<guard::Formula> conjuncts_, compared_;  // of all conditions, in order
   std::vector<guard::Formula> assumed_;
   std::optional<guard::Settled> known_{terms_};
+  guard::Settled nothing_{terms_};
   std::size_t known_count_ = 0;  // of `assumed_`
 };
 

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/report/deferred.hpp>
 
-#include "describe/conditions.hpp"
 #include "describe/outline.hpp"
+#include "describe/path_lines.hpp"
 #include "describe/picture.hpp"
 #include "describe/short_heap.hpp"
-#include "describe/simplify/simple_path.hpp"
 #include "graph/trace_graph.hpp"
 
 #include <heapsum/solver/chain.hpp>
@@ -25,23 +24,26 @@ semantics::deferred::Expansion expansion_for(const semantics::Machine& machine,
   return semantics::deferred::expanded(machine, std::move(shown.state));
 }
 
-semantics::deferred::Expansion with_names(SimplePath& simple,
-                                          semantics::deferred::Expansion shown) {
+/// Completes the simple path, and keeps the lines that it shares with the one before.
+semantics::deferred::Expansion prepared(SimplePath& simple, PathLines& lines,
+                                        semantics::deferred::Expansion shown) {
   simple.add_heap(shown);
+  lines.go_back_for(simple);
   return shown;
 }
 
 class DeferredPath {
  public:
   DeferredPath(DescribedPlaces& places, const semantics::Machine& machine,
-               const semantics::Config& ended, SimplePath& simple,
+               const semantics::Config& ended, SimplePath& simple, PathLines& lines,
                semantics::deferred::Expansion shown)
       : places_(places),
         machine_(machine),
         ended_(ended),
         simple_(simple),
-        shown_(with_names(simple, std::move(shown))),
-        naming_(places.source(), machine.terms(), shown_.state, &simple_) {}
+        lines_(lines),
+        shown_(prepared(simple, lines, std::move(shown))),
+        naming_(places.source(), machine.terms(), shown_.state, simple, lines.words()) {}
 
   PathFinding finding(Formulas formulas) {
     const syntax::Program& program = places_.program();
@@ -49,20 +51,9 @@ class DeferredPath {
     machine_.oracle().traces()->view().follow(shown_.state.trace);
     if (!is_brief(formulas)) path.decisions = decisions(places_, naming_, ended_.history.events());
     PathLog& log = path.log.emplace();
-    Conditions conditions(machine_.terms());
-    for (const SimplePath::Line& line : simple_.lines()) {
-      simple_.set_horizon(line.events);
-      if (line.kind == SimplePath::Line::Kind::test) {
-        conditions.add(naming_, simple_.test(line));
-      } else {
-        const auto& [place, value] = writes_.emplace_back(simple_.write(line));
-        if (auto write = naming_.assignment(line.index, place, value))
-          log.writes.push_back(*std::move(write));
-      }
-      naming_.word_meanings();
-    }
-    simple_.set_horizon(SIZE_MAX);
-    path.condition = conditions.least_texts(naming_).texts;
+    lines_.add_rest(simple_, naming_);
+    log.writes = lines_.writes();
+    path.condition = lines_.conditions().least_texts(naming_).texts;
     if (has_result(naming_, ended_))
       path.value = log.result = naming_.value(simple_.at_end(ended_.outcome().value));
     if (path.heaps_left_out)
@@ -119,35 +110,52 @@ class DeferredPath {
   const semantics::Machine& machine_;
   const semantics::Config& ended_;
   SimplePath& simple_;
+  PathLines& lines_;
   semantics::deferred::Expansion shown_;
-  std::vector<semantics::deferred::Assignment> writes_;
   Naming naming_;
 };
 
 }  // namespace
 
-struct DeferredPaths::Prefix {};
+/// The work on the last path. A description takes it away until it succeeds, so that an exception leaves none that is half done.
+struct DeferredPaths::Prefix {
+  Prefix(const FrontEnd& source, const semantics::Machine& machine)
+      : simple(source, machine), lines(machine.terms()) {}
+  SimplePath simple;
+  PathLines lines;
+};
 
 DeferredPaths::DeferredPaths(DescribedPlaces& places, const semantics::Machine& machine)
     : places_(places), machine_(machine) {}
 
 DeferredPaths::~DeferredPaths() = default;
 
+std::unique_ptr<DeferredPaths::Prefix> DeferredPaths::take_at(const semantics::Config& ended) {
+  auto prefix = prefix_ ? std::move(prefix_) : std::make_unique<Prefix>(places_.source(), machine_);
+  prefix->simple.follow(ended);
+  return prefix;
+}
+
 PathFinding DeferredPaths::finding(const semantics::Config& ended, Formulas formulas) {
-  SimplePath simple(places_.source(), machine_, ended);
-  return DeferredPath(places_, machine_, ended, simple, expansion_for(machine_, ended, formulas))
-      .finding(formulas);
+  std::unique_ptr<Prefix> prefix = take_at(ended);
+  PathFinding found = DeferredPath(places_, machine_, ended, prefix->simple, prefix->lines,
+                                   expansion_for(machine_, ended, formulas))
+                          .finding(formulas);
+  prefix_ = std::move(prefix);
+  return found;
 }
 
 std::pair<PathFinding, HeapPicture> DeferredPaths::with_start(const semantics::Config& ended,
                                                               Formulas formulas) {
-  SimplePath simple(places_.source(), machine_, ended);
+  std::unique_ptr<Prefix> prefix = take_at(ended);
   DeferredPath path(
-      places_, machine_, ended, simple,
+      places_, machine_, ended, prefix->simple, prefix->lines,
       semantics::deferred::expanded(machine_, ended, semantics::deferred::Moment::entry));
-  PathFinding finding = path.finding(formulas);
+  PathFinding found = path.finding(formulas);
   HeapPicture start = path.heap_at_entry();
-  return {path.with_definitions(std::move(finding)), std::move(start)};
+  found = path.with_definitions(std::move(found));
+  prefix_ = std::move(prefix);
+  return {std::move(found), std::move(start)};
 }
 
 }  // namespace heapsum::report

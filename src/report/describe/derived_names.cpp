@@ -30,7 +30,7 @@ Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
                             hop && std::holds_alternative<PathText>(*hop))
                           return std::get<PathText>(*hop);
 
-                        return plain(fmt::format("{}[{}]", text(paths_.at(p.base.get())),
+                        return plain(fmt::format("{}[{}]", text(words_.paths.at(p.base.get())),
                                                  index_text(index.term)));
                       },
                       [&](const Derivation::Select& select) {
@@ -55,10 +55,10 @@ Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
                 p.derivation->form);
   if (!p.base) return made;
   const std::uint32_t after = number_of_write(p);
-  const bool is_base_late = paths_.at(p.base.get()).is_late, is_late = after > 0;
+  const bool is_base_late = words_.paths.at(p.base.get()).is_late, is_late = after > 0;
   if (is_late) made = {fmt::format("{}@{}", text(made), after), {}, 0, made.visibility};
   if (is_late && made.visibility == Visibility::shown) explain(p, text(made));
-  has_late_names_ |= is_late;
+  if (is_late && !has_late_names()) words_.has_late_names.edit() = true;
   const bool is_long = (is_late && is_base_late) || made.start.size() > kLongestName ||
                        (holder != nullptr && text(made).size() > kLongestHeldName);
   if (is_long && &p != assigned_ && made.visibility == Visibility::shown &&
@@ -72,8 +72,9 @@ Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
 std::uint32_t Naming::number_of_write(const semantics::AccessPath& p) const {
   if (!p.derivation || p.derivation->after == 0 || values_->is_inside_value(p)) return 0;
   if (simple_ == nullptr) return p.derivation->after;
-  return static_cast<std::uint32_t>(std::ranges::upper_bound(shown_writes_, p.derivation->after) -
-                                    shown_writes_.begin());
+  const std::vector<std::uint32_t>& shown = words_.shown_writes.all();
+  return static_cast<std::uint32_t>(std::ranges::upper_bound(shown, p.derivation->after) -
+                                    shown.begin());
 }
 
 void Naming::explain(const semantics::AccessPath& late_read, std::string name) const {
@@ -113,37 +114,39 @@ std::string Naming::select_text(const std::vector<guard::Cell<semantics::Locatio
 
 std::string Naming::define(const std::string& stem, std::function<std::string()> meaning) const {
   const std::vector<std::string>& taken = program_[program_.entry].local_names;
+  std::size_t number = words_.last_numbers.contains(stem) ? words_.last_numbers.at(stem) : 0;
   std::string name;
   do {
-    name = fmt::format("{}{}", stem, ++short_names_[stem]);
+    name = stem + std::to_string(++number);
   } while (std::ranges::count(taken, name) > 0);
+  words_.last_numbers.set(stem, number);
   unworded_.push_back({name, std::move(meaning)});
   return name;
 }
 
 std::string Naming::short_name(guard::Formula f) const {
   const guard::Formula positive = f.negated() ? !f : f;
-  std::string& name = named_nodes_[{false, f.node()}];
-  if (name.empty())
-    name = define("c", [this, positive] {
-      defined_ = positive;
-      std::string meaning = formula(positive);
-      defined_ = {};
-      return meaning;
-    });
-  return f.negated() ? "not " + name : name;
+  const auto meaning = [this, positive] {
+    defined_ = positive;
+    std::string shown = formula(positive);
+    defined_ = {};
+    return shown;
+  };
+  const guard::NodeRef node{false, f.node()};
+  if (!words_.named_nodes.contains(node)) words_.named_nodes.set(node, define("c", meaning));
+  return (f.negated() ? "not " : "") + words_.named_nodes.at(node);
 }
 
 std::string Naming::short_name(guard::NumberTerm t) const {
-  std::string& name = named_nodes_[{true, t.node()}];
-  if (name.empty())
-    name = define(is_held(t) ? simple_->holder_of(t)->stem : "n", [this, t] {
-      defined_number_ = t;
-      std::string meaning = as_it_is(t);
-      defined_number_ = {};
-      return meaning;
-    });
-  return name;
+  const auto meaning = [this, t] {
+    defined_number_ = t;
+    std::string shown = as_it_is(t);
+    defined_number_ = {};
+    return shown;
+  };
+  if (const std::string* name = words_.named_nodes.find({true, t.node()})) return *name;
+  return words_.named_nodes.set({true, t.node()},
+                                define(is_held(t) ? simple_->holder_of(t)->stem : "n", meaning));
 }
 
 bool Naming::is_held(guard::NumberTerm t) const {
@@ -165,8 +168,8 @@ std::optional<PathLog::Write> Naming::assignment(std::uint32_t w,
   if (internals_shown_ != internals || source_.field_name(place->owner, place->field).empty())
     return std::nullopt;
   std::string right = value(v);
-  shown_writes_.push_back(w);
-  return PathLog::Write{static_cast<std::uint32_t>(shown_writes_.size()),
+  words_.shown_writes.push_back(w);
+  return PathLog::Write{static_cast<std::uint32_t>(words_.shown_writes.size()),
                         {std::move(left), std::move(right)}};
 }
 
@@ -178,23 +181,23 @@ std::string Naming::value(const semantics::Value& v) const {
 
 void Naming::word_meanings() const {
   // A meaning may add further names.
-  for (; !unworded_.empty(); unworded_.pop_front()) {
-    Unworded& next = unworded_.front();
-    std::string meaning = next.meaning();
-    (next.is_late_read ? late_reads_ : definitions_)
-        .push_back({std::move(next.name), std::move(meaning)});
-  }
+  while (!unworded_.empty())
+    for (Unworded& next : std::exchange(unworded_, {})) {
+      std::string meaning = next.meaning();
+      (next.is_late_read ? words_.late_reads : words_.definitions)
+          .push_back({std::move(next.name), std::move(meaning)});
+    }
 }
 
-std::vector<Equation> Naming::definitions() const {
+const std::vector<Equation>& Naming::definitions() const {
   word_meanings();
-  return definitions_;
+  return words_.definitions.all();
 }
 
 std::vector<Equation> Naming::take_late_reads() {
   word_meanings();
   explains_ = false;
-  return late_reads_;
+  return words_.late_reads.all();
 }
 
 }  // namespace heapsum::report

@@ -3,6 +3,8 @@
 #include "least.hpp"
 
 #include <algorithm>
+#include <bit>
+#include <bitset>
 #include <limits>
 #include <map>
 
@@ -132,6 +134,98 @@ struct Interval {
   }
 };
 
+/// A node for each term, and an edge for each of at most 64 differences. An equation leads both ways, and an inequation nowhere.
+class DifferenceGraph {
+ public:
+  DifferenceGraph() {
+    nodes_.reserve(kMostCompared / 4);
+    edges_.reserve(kMostCompared / 2);
+    queue_.reserve(kMostCompared / 4);
+  }
+
+  void add(const Difference& d) {
+    const Edges edge = Edges{1} << edges_.size();
+    const std::size_t left = node_of(d.left), right = node_of(d.right);
+    edges_.push_back({left, right, d.kind, d.by});
+    if (d.kind == Difference::Kind::differs) return;
+    nodes_[left].out |= edge;
+    nodes_[right].in |= edge;
+    if (d.kind != Difference::Kind::equal) return;
+    nodes_[right].out |= edge;
+    nodes_[left].in |= edge;
+  }
+
+  /// Returns true if the other edges that are left imply it.
+  bool remove_if_implied(std::size_t edge) {
+    const Edges before = std::exchange(left_, left_ & ~(Edges{1} << edge));
+    if (is_implied(edges_[edge])) return true;
+    left_ = before;
+    return false;
+  }
+
+ private:
+  using Edges = std::uint64_t;
+  struct Node {
+    NumberTerm term;
+    Edges out = 0, in = 0;
+    std::int64_t distance = 0;
+  };
+  struct Edge {
+    std::size_t left, right;
+    Difference::Kind kind;
+    std::int64_t by;
+  };
+
+  std::size_t node_of(NumberTerm term) {
+    for (std::size_t i = 0; i < nodes_.size(); ++i)
+      if (nodes_[i].term == term) return i;
+    nodes_.push_back({term});
+    return nodes_.size() - 1;
+  }
+
+  bool is_implied(const Edge& d) {
+    switch (d.kind) {
+      case Difference::Kind::at_most: return is_at_most(d.left, d.right, d.by);
+      case Difference::Kind::equal:
+        return is_at_most(d.left, d.right, d.by) && is_at_most(d.right, d.left, -d.by);
+      case Difference::Kind::differs:
+        return is_at_most(d.left, d.right, d.by - 1) || is_at_most(d.right, d.left, -d.by - 1);
+    }
+    return false;
+  }
+
+  /// Seeks a path that is short enough [bellman, 1958]. The limit on its steps ends a cycle of contradictory differences.
+  bool is_at_most(std::size_t from, std::size_t to, std::int64_t by) {
+    if (from == to) return 0 <= by;
+    if ((nodes_[to].in & left_) == 0) return false;
+    std::bitset<2 * kMostCompared> reached;
+    reached[from] = true;
+    nodes_[from].distance = 0;
+    queue_.assign(1, from);
+    for (std::size_t next = 0; next < std::min(queue_.size(), kMostCompared * kMostCompared);
+         ++next) {
+      const std::size_t at = queue_[next];
+      for (Edges out = nodes_[at].out & left_; out != 0; out &= out - 1) {
+        const Edge& edge = edges_[static_cast<std::size_t>(std::countr_zero(out))];
+        const std::size_t other = edge.left == at ? edge.right : edge.left;
+        const std::int64_t distance = nodes_[at].distance + (edge.left == at ? edge.by : -edge.by);
+        if (other == to && distance <= by) return true;
+        if (nodes_[other].out == 0 || (reached[other] && nodes_[other].distance <= distance))
+          continue;
+        reached[other] = true;
+        nodes_[other].distance = distance;
+        queue_.push_back(other);
+      }
+    }
+    return false;
+  }
+
+  std::vector<Node> nodes_;
+  std::vector<Edge> edges_;
+  Edges left_ = ~Edges{0};
+  std::vector<std::size_t> queue_;
+};
+
 class Reduction {
  public:
   Reduction(const Terms& terms, std::span<const Formula> conjuncts)
@@ -153,7 +247,8 @@ class Reduction {
   void offsets() {
     const auto has_offset = [&](const auto& d) { return offset_in(terms_, d).has_value(); };
     if (std::ranges::none_of(differences_, has_offset)) return;
-    Ranges ranges(terms_);
+    Journal journal;
+    Ranges ranges(terms_, journal);
     for (std::size_t i = 0; i < conjuncts_.size(); ++i)
       if (!has_offset(differences_[i])) ranges.add(conjuncts_[i]);
     for (std::size_t i = 0; i < conjuncts_.size(); ++i) {
@@ -223,69 +318,20 @@ class Reduction {
 
   /// Leaves out what those that are left imply, the newest first.
   void orders() {
-    bool of_two_terms = false;
+    std::vector<std::size_t> compared;
+    compared.reserve(conjuncts_.size());
+    bool of_two_terms = false, has_order = false;
     for (std::size_t i = 0; i < conjuncts_.size(); ++i) {
       if (!said_[i] || !differences_[i] || std::abs(differences_[i]->by) > kFarthest) continue;
-      compared_.push_back(i);
+      compared.push_back(i);
       of_two_terms |= differences_[i]->left != kZero && differences_[i]->right != kZero;
+      has_order |= differences_[i]->kind != Difference::Kind::differs;
     }
-    const bool has_order = std::ranges::any_of(compared_, [&](std::size_t i) {
-      return differences_[i]->kind != Difference::Kind::differs;
-    });
-    if (!of_two_terms || !has_order || compared_.size() > kMostCompared) return;
-    for (auto i = compared_.rbegin(); i != compared_.rend(); ++i)
-      if (is_implied(*i)) said_[*i] = std::nullopt;
-  }
-
-  [[nodiscard]] bool is_implied(std::size_t i) const {
-    const Difference& d = *differences_[i];
-    // A term that no other conjunct mentions is free, and most tests have such a term.
-    const auto is_elsewhere = [&](NumberTerm t) {
-      return std::ranges::any_of(compared_, [&](std::size_t j) {
-        return j != i && (differences_[j]->left == t || differences_[j]->right == t);
-      });
-    };
-    if (d.left != d.right && !(is_elsewhere(d.left) && is_elsewhere(d.right))) return false;
-    const auto at_most = [&](const Difference& of, std::int64_t by) {
-      const std::optional<std::int64_t> known = greatest_difference(of, i);
-      return known && *known <= by;
-    };
-    switch (d.kind) {
-      case Difference::Kind::at_most: return at_most(d, d.by);
-      case Difference::Kind::equal: return at_most(d, d.by) && at_most(reversed(d), -d.by);
-      case Difference::Kind::differs:
-        return at_most(d, d.by - 1) || at_most(reversed(d), -d.by - 1);
-    }
-    return false;
-  }
-
-  /// Of left and right by what the others say, the one at `but` left out [bellman, 1958]. Nothing
-  /// where they say nothing.
-  [[nodiscard]] std::optional<std::int64_t> greatest_difference(const Difference& of,
-                                                                std::size_t but) const {
-    std::map<NumberTerm, std::int64_t> to{{of.left, 0}};
-    const auto relax = [&](const Difference& d) {
-      const auto from = to.find(d.left);
-      if (from == to.end()) return false;
-      const std::int64_t sum = from->second + d.by;
-      const auto [at, added] = to.try_emplace(d.right, sum);
-      if (!added && at->second <= sum) return false;
-      at->second = sum;
-      return true;
-    };
-    bool shorter = true;
-    for (std::size_t round = 0; shorter && round < compared_.size(); ++round) {
-      shorter = false;
-      for (const std::size_t i : compared_) {
-        if (i == but || !said_[i]) continue;
-        const Difference& d = *differences_[i];
-        if (d.kind == Difference::Kind::differs) continue;
-        shorter |= relax(d);
-        if (d.kind == Difference::Kind::equal) shorter |= relax(reversed(d));
-      }
-    }
-    const auto found = to.find(of.right);
-    return found == to.end() ? std::nullopt : std::optional(found->second);
+    if (!of_two_terms || !has_order || compared.size() > kMostCompared) return;
+    DifferenceGraph graph;
+    for (const std::size_t i : compared) graph.add(*differences_[i]);
+    for (std::size_t edge = compared.size(); edge-- > 0;)
+      if (graph.remove_if_implied(edge)) said_[compared[edge]] = std::nullopt;
   }
 
   const Terms& terms_;
@@ -293,7 +339,6 @@ class Reduction {
   std::vector<Said> given_;                               // the same, without offsets
   std::vector<std::optional<Difference>> differences_{};  // of what is said
   std::vector<std::optional<Said>> said_{};
-  std::vector<std::size_t> compared_{};  // by the graph
 };
 
 }  // namespace

@@ -31,9 +31,22 @@ std::string name_of_call(std::size_t number, const std::string& method) {
   return fmt::format("call {} of {}", number, method);
 }
 
+Naming::Naming(const FrontEnd& source, const guard::Terms& terms, const semantics::Config& c)
+    : Naming(source, terms, c, nullptr, nullptr) {}
+
 Naming::Naming(const FrontEnd& source, const guard::Terms& terms, const semantics::Config& c,
-               SimplePath* simple)
-    : program_(source.program()), terms_(terms), config_(c), source_(source), simple_(simple) {
+               SimplePath& simple, Words& words)
+    : Naming(source, terms, c, &simple, &words) {}
+
+Naming::Naming(const FrontEnd& source, const guard::Terms& terms, const semantics::Config& c,
+               SimplePath* simple, Words* words)
+    : program_(source.program()),
+      terms_(terms),
+      config_(c),
+      source_(source),
+      simple_(simple),
+      own_words_(words == nullptr ? std::make_unique<Words>() : nullptr),
+      words_(words == nullptr ? *own_words_ : *words) {
   for (std::size_t i = 0; i < c.inputs.references.size(); ++i)
     references_[c.inputs.references[i].choice] = i;
   for (std::size_t i = 0; i < c.inputs.term_names.size(); ++i) {
@@ -124,12 +137,13 @@ std::string Naming::class_of(Location l) const {
 }
 
 const Naming::PathText& Naming::text_at(const semantics::AccessPath& p) const {
-  if (const auto known = paths_.find(&p); known != paths_.end()) return known->second;
+  if (const PathText* known = words_.paths.find(&p)) return *known;
   const auto add = [&](const semantics::AccessPath& hop) -> const PathText& {
-    return paths_.emplace(&hop, is_deferred() ? derived(hop) : extended(hop)).first->second;
+    return words_.paths.set(&hop, is_deferred() ? derived(hop) : extended(hop));
   };
   std::vector<const semantics::AccessPath*> hops;
-  for (const auto* at = p.base.get(); at != nullptr && !paths_.contains(at); at = at->base.get())
+  for (const auto* at = p.base.get(); at != nullptr && !words_.paths.contains(at);
+       at = at->base.get())
     hops.push_back(at);
   for (auto hop = hops.rbegin(); hop != hops.rend(); ++hop) add(**hop);
   return add(p);
@@ -145,8 +159,9 @@ std::string Naming::path(const AccessPathPtr& p) const {
 std::string Naming::boolean(const AccessPathPtr& p, bool holds) const {
   std::string name = path(p);
   if (holds) return name;
-  if (paths_.at(p.get()).visibility != Visibility::equation) return "not " + name;
-  return name.insert((!p->base ? paths_.at(p.get()).operator_at : name.rfind(" = ")) + 1, "!");
+  if (words_.paths.at(p.get()).visibility != Visibility::equation) return "not " + name;
+  return name.insert((!p->base ? words_.paths.at(p.get()).operator_at : name.rfind(" = ")) + 1,
+                     "!");
 }
 
 bool Naming::is_internal(guard::Formula f) const {
@@ -167,7 +182,7 @@ bool Naming::is_internal(const semantics::Event& e) const {
   } else if (e.left.is_certain() && l.is_input()) {
     name = config_.heap.input(l).name;
   }
-  return !path(name).empty() && paths_.at(name.get()).visibility != Visibility::shown;
+  return !path(name).empty() && words_.paths.at(name.get()).visibility != Visibility::shown;
 }
 
 /// The path one hop further, where the way to it is known already.
@@ -185,10 +200,10 @@ Naming::PathText Naming::extended(const semantics::AccessPath& p) const {
     if (const auto* whole = std::get_if<PathText>(&*hop)) return *whole;
     field = std::get<std::string>(*hop);
   }
-  const PathText& before = paths_.at(p.base.get());
+  const PathText& before = words_.paths.at(p.base.get());
   if (p.base->statics) return {field, {}, 0};
   if (field.starts_with('[')) return {text(before) + field, {}, 0};
-  if (values_->is_library_field(p)) library_fields_.push_back(text(before) + '.' + field);
+  if (values_->is_library_field(p)) words_.library_fields.push_back(text(before) + '.' + field);
   if (before.field == field) return {before.start, field, before.times + 1};
   return {text(before), field, 1};
 }

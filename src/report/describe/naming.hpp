@@ -2,15 +2,12 @@
 // Words for what is inside a state: access paths, objects, formulas, integer terms.
 #pragma once
 
-#include <deque>
 #include <functional>
 #include <map>
-#include <memory_resource>
 #include <optional>
 #include <set>
 #include <span>
 #include <string>
-#include <unordered_map>
 #include <unordered_set>
 #include <vector>
 
@@ -25,6 +22,7 @@
 #include "least.hpp"
 #include "sums.hpp"
 #include "value_names.hpp"
+#include "words.hpp"
 
 namespace heapsum::report {
 
@@ -37,9 +35,10 @@ class SimplePath;
 /// The words of one state. Formulas are shown with at most some dozen atoms; what is beyond is "…".
 class Naming {
  public:
-  /// With `simple`, the symbols and symbolic locations that it is given are shown ones (simple_path.hpp).
+  Naming(const FrontEnd& source, const guard::Terms& terms, const semantics::Config& c);
+  /// The symbols and symbolic locations that it is given are shown ones (simple_path.hpp). It adds to the words.
   Naming(const FrontEnd& source, const guard::Terms& terms, const semantics::Config& c,
-         SimplePath* simple = nullptr);
+         SimplePath& simple, Words& words);
   Naming(const Naming&) = delete;
   Naming& operator=(const Naming&) = delete;
 
@@ -57,7 +56,9 @@ class Naming {
   [[nodiscard]] bool is_internal(const semantics::Event& e) const;
 
   /// Returns the access paths so far that end in a private field of a library.
-  [[nodiscard]] const std::vector<std::string>& library_fields() const { return library_fields_; }
+  [[nodiscard]] const std::vector<std::string>& library_fields() const {
+    return words_.library_fields.all();
+  }
 
   [[nodiscard]] std::string path(const semantics::AccessPathPtr& p) const;
   /// The same, but empty if the source language has no such access path.
@@ -120,18 +121,23 @@ class Naming {
                                            const semantics::Value& v);
   [[nodiscard]] std::string value(const semantics::Value& v) const;
   /// Returns the meanings of the short names so far.
-  [[nodiscard]] std::vector<Equation> definitions() const;
+  [[nodiscard]] const std::vector<Equation>& definitions() const;
   /// Words the meanings of the names so far.
   void word_meanings() const;
   /// Returns the cases of the reads behind a few writes. Names that come later get none.
   std::vector<Equation> take_late_reads();
-  [[nodiscard]] bool has_late_names() const { return has_late_names_; }
+  [[nodiscard]] bool has_late_names() const { return *words_.has_late_names; }
+  /// Counts the texts so far that depend on the end of the path, such as the content of an allocated string.
+  [[nodiscard]] std::size_t looks_at_end() const { return looks_at_end_; }
 
  private:
   static constexpr std::string_view kCall = "?";  // as a PathText's field: the n-th call of `start`
   using PathText = AccessText;
   using Visibility = AccessText::Visibility;
   friend class JavaValueNames;
+
+  Naming(const FrontEnd& source, const guard::Terms& terms, const semantics::Config& c,
+         SimplePath* simple, Words* words);
 
   [[nodiscard]] std::map<const semantics::AccessPath*, std::set<syntax::ClassId>> classes_by_name()
       const;
@@ -194,14 +200,14 @@ class Naming {
   const semantics::Config& config_;
   const FrontEnd& source_;
   SimplePath* simple_;
+  std::unique_ptr<Words> own_words_;
+  Words& words_;
   mutable std::optional<guard::Settled> settled_;
   GraphBuilder* graph_ = nullptr;
   mutable std::size_t cuts_ = 0;
   std::shared_ptr<const ValueNames> values_;
   mutable std::size_t internals_shown_ = 0;  // internal access paths, so far
-  mutable std::vector<std::string> library_fields_;
-  mutable std::pmr::monotonic_buffer_resource memory_;
-  mutable std::pmr::unordered_map<const semantics::AccessPath*, PathText> paths_{&memory_};
+  mutable std::size_t looks_at_end_ = 0;
   mutable std::vector<std::string> input_names_;       // of the input objects; no two alike
   std::map<guard::ChoiceId, std::size_t> references_;  // choice → index into Inputs::references
   std::map<guard::ChoiceId, std::size_t> kinds_;       // choice → input object whose class it is
@@ -213,16 +219,12 @@ class Naming {
     std::function<std::string()> meaning;
     bool is_late_read = false;
   };
-  mutable std::deque<Unworded> unworded_;
-  mutable std::vector<Equation> definitions_, late_reads_;
-  std::vector<std::uint32_t> shown_writes_;  // of the log, in order
+  mutable std::vector<Unworded> unworded_;
   bool explains_ = true;
-  mutable std::map<std::string, std::size_t> short_names_;
-  mutable std::unordered_map<guard::NodeRef, std::string, guard::NodeHash> named_nodes_;
   mutable guard::Formula defined_{};  // whose meaning is being shown
   mutable guard::NumberTerm defined_number_{};
   mutable const semantics::AccessPath* assigned_ = nullptr;  // it gets no short name
-  mutable bool is_in_index_ = false, has_late_names_ = false;
+  mutable bool is_in_index_ = false;
 };
 
 }  // namespace heapsum::report

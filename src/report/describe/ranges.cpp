@@ -17,8 +17,8 @@ bool compares_integers(const guard::FormulaNode& n) {
 }  // namespace
 
 guard::IntRange Ranges::noted(guard::NumberTerm t) const {
-  const auto at = t.is_literal() ? ranges_.end() : ranges_.find(t.node());
-  return at == ranges_.end() ? terms_.range(t) : at->second;
+  const guard::IntRange* found = t.is_literal() ? nullptr : ranges_.find(t.node());
+  return found == nullptr ? terms_.range(t) : *found;
 }
 
 guard::IntRange Ranges::of_part(guard::NumberTerm t) const {
@@ -56,7 +56,7 @@ void Ranges::narrow(guard::NumberTerm t, guard::IntRange to) {
   if (t.is_literal()) return;
   to = overlap(of(t), to);
   if (to.least > to.greatest) return;  // no input is left, so any interval is right
-  ranges_[t.node()] = to;
+  ranges_.set(t.node(), to);
   const auto sum = is_sum(terms_, t) ? sum_of(terms_, t) : std::nullopt;
   if (sum && sum->parts.size() == 1 && sum->parts[0].times == 1 && without_overflow(*sum))
     narrow(sum->parts[0].term, {to.least - sum->constant, to.greatest - sum->constant});
@@ -71,7 +71,7 @@ void Ranges::exclude(guard::NumberTerm t, guard::IntRange other) {
 }
 
 void Ranges::add(guard::Formula f) {
-  truths_[f.node()] = !f.negated();
+  truths_.set(f.node(), !f.negated());
   const guard::FormulaNode n = terms_.node(f);
   if (!compares_integers(n)) return;
   const guard::IntRange a = of(n.left), b = of(n.right);
@@ -92,7 +92,7 @@ void Ranges::add(guard::Formula f) {
 
 std::optional<bool> Ranges::value(guard::Formula f) const {
   if (f.is_constant()) return f.is_true();
-  if (const auto at = truths_.find(f.node()); at != truths_.end()) return at->second != f.negated();
+  if (const bool* truth = truths_.find(f.node())) return *truth != f.negated();
   const guard::FormulaNode n = terms_.node(f);
   if (!compares_integers(n)) return std::nullopt;
   const guard::IntRange a = of(n.left), b = of(n.right);

@@ -4,20 +4,23 @@
 #pragma once
 
 #include <cstdint>
-#include <memory_resource>
 #include <optional>
-#include <unordered_map>
 
+#include "journal.hpp"
 #include "sums.hpp"
 
 namespace heapsum::report {
 
 class Ranges {
  public:
-  explicit Ranges(const guard::Terms& terms) : terms_(terms) {}
+  Ranges(const guard::Terms& terms, Journal& journal)
+      : terms_(terms), ranges_(journal), truths_(journal) {}
 
   /// Takes the formula for true.
   void add(guard::Formula f);
+  [[nodiscard]] bool was_added(guard::Formula f) const {
+    return truths_.contains(f.node()) && value(f) == true;
+  }
   [[nodiscard]] guard::IntRange of(guard::NumberTerm t) const;
   /// Returns the truth of a formula that was added, or of a comparison that the intervals decide.
   [[nodiscard]] std::optional<bool> value(guard::Formula f) const;
@@ -31,9 +34,8 @@ class Ranges {
   void exclude(guard::NumberTerm t, guard::IntRange other);
 
   const guard::Terms& terms_;
-  std::pmr::monotonic_buffer_resource memory_;
-  std::pmr::unordered_map<std::uint32_t, guard::IntRange> ranges_{&memory_};  // by node
-  std::pmr::unordered_map<std::uint32_t, bool> truths_{&memory_};             // by node
+  JournaledMap<std::uint32_t, guard::IntRange> ranges_;  // by node
+  JournaledMap<std::uint32_t, bool> truths_;             // by node
 };
 
 }  // namespace heapsum::report

@@ -50,7 +50,7 @@ bool is_characters(const JavaField& field) {
 
 class JavaValueNames final : public ValueNames {
  public:
-  JavaValueNames(const JavaView& java, const Naming& naming);
+  JavaValueNames(const JavaView& java, const Naming& naming) : java_(&java), naming_(naming) {}
 
   [[nodiscard]] bool is_value(Location l) const override;
   [[nodiscard]] std::string literal(Location l) const override;
@@ -78,6 +78,8 @@ class JavaValueNames final : public ValueNames {
 
   [[nodiscard]] const semantics::AccessPath* name_of(guard::NumberTerm t) const;
   [[nodiscard]] JavaField last_field(const semantics::AccessPath& p) const;
+  /// Returns the strings of which the path condition says whether they are Latin-1.
+  [[nodiscard]] const std::map<const AccessPath*, bool>& latin_strings() const;
   [[nodiscard]] std::optional<bool> is_latin(const semantics::AccessPathPtr& string) const;
   [[nodiscard]] std::optional<PathText> inside_array(const semantics::AccessPath& p) const;
   [[nodiscard]] std::optional<PathText> java_hop(const semantics::AccessPath& p,
@@ -99,17 +101,18 @@ class JavaValueNames final : public ValueNames {
   const guard::Terms& terms_ = naming_.terms_;
   const semantics::Config& config_ = naming_.config_;
   java::Reader values_{*java_, config_};
-  std::map<const AccessPath*, bool> is_latin_;  // by string, as the path condition says
+  mutable std::optional<std::map<const AccessPath*, bool>> is_latin_;
 };
 
 std::shared_ptr<const ValueNames> JavaFrontEnd::values_of(const Naming& state) const {
   return std::make_shared<const JavaValueNames>(view(), state);
 }
 
-JavaValueNames::JavaValueNames(const JavaView& java, const Naming& naming)
-    : java_(&java), naming_(naming) {
-  const semantics::Config& c = config_;
-  for (const guard::Formula conjunct : c.path.conjuncts()) {
+const std::map<const AccessPath*, bool>& JavaValueNames::latin_strings() const {
+  ++naming_.looks_at_end_;
+  if (is_latin_) return *is_latin_;
+  is_latin_.emplace();
+  for (const guard::Formula conjunct : config_.path.conjuncts()) {
     if (conjunct.is_constant()) continue;
     const guard::FormulaNode n = terms_.node(conjunct);
     if (n.kind != guard::FormulaKind::equal || n.left.is_literal() == n.right.is_literal())
@@ -119,8 +122,9 @@ JavaValueNames::JavaValueNames(const JavaView& java, const Naming& naming)
     if (literal.value() != 0) continue;
     const AccessPath* name = name_of(naming_.at_end(term));
     if (name != nullptr && is_coder(last_field(*name)))
-      is_latin_.emplace(name->base.get(), !conjunct.negated());
+      is_latin_->emplace(name->base.get(), !conjunct.negated());
   }
+  return *is_latin_;
 }
 
 const AccessPath* JavaValueNames::name_of(guard::NumberTerm t) const {
@@ -136,14 +140,15 @@ JavaField JavaValueNames::last_field(const AccessPath& p) const {
 
 /// Whether the string at the path has one byte for a character; nothing if the path condition leaves that open.
 std::optional<bool> JavaValueNames::is_latin(const AccessPathPtr& string) const {
-  if (const auto at = is_latin_.find(string.get()); at != is_latin_.end()) return at->second;
+  const auto& known = latin_strings();
+  if (const auto at = known.find(string.get()); at != known.end()) return at->second;
   // Two reads of one field make two equal paths.
   const auto is_equal = [](const AccessPath* a, const AccessPath* b) {
     for (; a->base && b->base; a = a->base.get(), b = b->base.get())
       if (a->field != b->field) return false;
     return !a->base && !b->base && a->root == b->root && a->statics == b->statics;
   };
-  for (const auto& [other, latin] : is_latin_)
+  for (const auto& [other, latin] : known)
     if (is_equal(other, string.get())) return latin;
   return {};
 }
@@ -161,7 +166,9 @@ bool JavaValueNames::is_inside_value(const AccessPath& p) const {
     const auto* r = std::get_if<semantics::Reference>(&v);
     return r != nullptr && !r->guard_of(array->object).is_false();
   };
-  for (std::size_t i = 0; has_chars(program_, p.owner) && i < config_.heap.made_count(); ++i)
+  if (!has_chars(program_, p.owner)) return false;
+  ++naming_.looks_at_end_;
+  for (std::size_t i = 0; i < config_.heap.made_count(); ++i)
     if (const Location l = Location::made(i);
         std::ranges::any_of(config_.heap[l].fields.contents(), is_array) && is_value(l))
       return true;
@@ -186,7 +193,7 @@ std::string JavaValueNames::index_of(const AccessPath& p) const {
 std::optional<JavaValueNames::PathText> JavaValueNames::inside_array(const AccessPath& p) const {
   const JavaField array = last_field(*p.base);
   const bool is_length = p.field == syntax::kLength;
-  const auto holder = [&] { return Naming::text(naming_.paths_.at(p.base->base.get())); };
+  const auto holder = [&] { return Naming::text(naming_.words_.paths.at(p.base->base.get())); };
   if (is_array_of_list(array) && !java_->is_about_jdk()) {
     if (is_length)
       return PathText{holder() + "." + array.name + ".length", {}, 0, Visibility::internal};
@@ -211,7 +218,7 @@ std::optional<JavaValueNames::PathText> JavaValueNames::inside_array(const Acces
 std::optional<JavaValueNames::PathText> JavaValueNames::java_hop(const AccessPath& p,
                                                                  const JavaField& field) const {
   using Role = JavaField::Role;
-  const PathText& before = naming_.paths_.at(p.base.get());
+  const PathText& before = naming_.words_.paths.at(p.base.get());
   const auto of_holder = [&](std::string_view start, std::string_view end,
                              Visibility visibility = Visibility::shown) {
     return PathText{fmt::format("{}{}{}", start, Naming::text(before), end), {}, 0, visibility};
@@ -271,6 +278,7 @@ syntax::ClassId JavaValueNames::declared_class(const AccessPath& p) const {
 }
 
 std::string JavaValueNames::enum_constant(const AccessPathPtr& p, std::int64_t ordinal) const {
+  ++naming_.looks_at_end_;
   for (std::size_t i = 0; i < config_.heap.input_count(); ++i)
     if (const Location l = Location::input(i); config_.heap.input(l).name == p)
       if (const auto all = naming_.classes(l); all.size() == 1)
@@ -317,6 +325,9 @@ bool JavaValueNames::is_known(Location l) const {
 
 std::string JavaValueNames::literal(Location l) const {
   if (!is_known(l)) return {};
+  if (const java::Layout* layout = java_->layout(config_.heap[l].of);
+      layout != nullptr && !layout->is_collection())
+    ++naming_.looks_at_end_;
   const auto box = values_.boxed(java::number_of(l));
   if (const auto string = values_.string(java::number_of(l)); string && !string->is_builder)
     return java::literal(string->units, java::Style::report);

@@ -16,39 +16,59 @@ namespace {
 
 bool is_connective(std::string_view word) {
   static constexpr std::array<std::string_view, 5> kConnectives{"∧", "∨", "and", "or", "|"};
-  return std::find(kConnectives.begin(), kConnectives.end(), word) != kConnectives.end();
+  return word.size() <= 3 && std::ranges::find(kConnectives, word) != kConnectives.end();
 }
 
-/// Pieces that stay together as long as they fit: each but the first begins with a connective.
-std::vector<std::string> pieces(std::string_view text) {
-  std::vector<std::string> result;
-  for (const std::string_view word : words_of(text)) {
-    if (result.empty() || is_connective(word)) {
-      result.emplace_back(word);
-    } else {
-      result.back().append(" ").append(word);
-    }
+bool has_single_spaces(std::string_view text) {
+  return !text.starts_with(' ') && !text.ends_with(' ') &&
+         text.find("  ") == std::string_view::npos;
+}
+
+std::size_t end_of_word(std::string_view text, std::size_t at) {
+  return std::min(text.find(' ', at), text.size());
+}
+
+/// A piece stays together as long as it fits. Each but the first begins with a connective.
+std::size_t end_of_piece(std::string_view text, std::size_t at) {
+  std::size_t end = end_of_word(text, at);
+  while (end < text.size()) {
+    const std::size_t next = end_of_word(text, end + 1);
+    if (is_connective(text.substr(end + 1, next - end - 1))) break;
+    end = next;
   }
-  return result;
+  return end;
 }
 
 }  // namespace
 
-bool is_one_line(std::string_view text, std::size_t width) {
-  return !text.empty() && text.size() <= width && text.find('\n') == std::string_view::npos &&
-         text.find("  ") == std::string_view::npos && text.front() != ' ' && text.back() != ' ';
+void wrap(std::string_view text, std::size_t width,
+          const std::function<void(std::string_view)>& on_line) {
+  if (!has_single_spaces(text))
+    return wrap(fmt::format("{}", fmt::join(words_of(text), " ")), width, on_line);
+  if (text.empty()) return;
+  if (text.size() <= width) return on_line(text);
+  const bool is_ascii = columns(text) == text.size();
+  const auto fits = [&](std::size_t begin, std::size_t end) {
+    return (is_ascii ? end - begin : columns(text.substr(begin, end - begin))) <= width;
+  };
+  std::size_t line = 0;  // where the open one begins
+  for (std::size_t at = 0; at < text.size();) {
+    const std::size_t piece_end = end_of_piece(text, at);
+    for (const bool is_whole = fits(at, piece_end); at < piece_end;) {
+      const std::size_t end = is_whole ? piece_end : end_of_word(text, at);
+      if (at > line && !fits(line, end)) {
+        on_line(text.substr(line, at - 1 - line));
+        line = at;
+      }
+      at = end + 1;
+    }
+  }
+  on_line(text.substr(line));
 }
 
 std::vector<std::string> wrapped(std::string_view text, std::size_t width) {
-  if (is_one_line(text, width)) return {std::string(text)};
   std::vector<std::string> lines;
-  for (const std::string& piece : pieces(text)) {
-    if (columns(piece) <= width) {
-      flow(lines, piece, width);
-    } else {
-      for (const std::string_view word : words_of(piece)) flow(lines, word, width);
-    }
-  }
+  wrap(text, width, [&](std::string_view line) { lines.emplace_back(line); });
   return lines;
 }
 

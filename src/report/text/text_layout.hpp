@@ -2,6 +2,7 @@
 // What the text writer knows about lines: where they may be broken, their colours.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,10 +15,11 @@ namespace heapsum::report {
 /// Of things that are numbered: the number, and what stands beside it.
 inline constexpr std::size_t kNumberWidth = 4, kNumberMargin = kNumberWidth + 2;
 
-/// True if `wrapped` would return the text as it is.
-bool is_one_line(std::string_view text, std::size_t width);
 /// Lines of at most `width` columns where that is possible: broken before ∧ and ∨, else at spaces.
 std::vector<std::string> wrapped(std::string_view text, std::size_t width);
+/// The same lines, one by one.
+void wrap(std::string_view text, std::size_t width,
+          const std::function<void(std::string_view)>& on_line);
 /// The conjuncts of a path's condition, with the brackets that they need when `and` joins them.
 std::vector<std::string> bracketed(std::vector<std::string> conjuncts);
 /// "1 path", "2 paths".

@@ -31,7 +31,9 @@ constexpr std::size_t kWidestName = 32;  // wider object names push their row to
 constexpr std::size_t kNarrowest = 40;   // what a guard gets even far to the right
 constexpr std::string_view kBeforeSeveral = " one of ";
 
-std::string label(std::string_view name) { return padded(fmt::format("  {}", name), kIndent); }
+std::string label(std::string_view name) {
+  return std::string("  ").append(name).append(kIndent - 2 - name.size(), ' ');
+}
 
 /// Text that begins with a label and goes on under its own first column.
 class Block {
@@ -49,10 +51,11 @@ class Block {
   }
   /// Breaks the text into lines, of which all but the first have the margin.
   void lines(std::string_view text, std::size_t margin) {
-    const std::size_t width = kLineWidth - kIndent - margin;
-    if (is_one_line(text, width)) return line(text);
-    const std::vector<std::string> all = wrapped(text, width);
-    for (const std::string& part : all) line(part, &part == all.data() ? 0 : margin);
+    wrap(text, kLineWidth - kIndent - margin,
+         [this, margin = static_cast<unsigned>(margin),
+          is_first = true](std::string_view part) mutable {
+           line(part, std::exchange(is_first, false) ? 0 : margin);
+         });
   }
 
  private:
@@ -267,8 +270,22 @@ void write_decisions(const std::vector<Decision>& decisions, const Ink& ink, std
                            place_text(d.where)));
 }
 
-void write_lines(Block& block, const std::vector<std::string>& texts) {
-  for (const std::string& text : texts) block.lines(text, 4);
+void append(std::string& text, const PathLog::Write& write) {
+  text.append(std::to_string(write.number)) += ' ';
+  text.append(write.assignment.left).append(" := ").append(write.assignment.right);
+}
+
+void append(std::string& text, const Equation& equation) {
+  text.append(equation.left).append(" = ").append(equation.right);
+}
+
+void write_lines(Block& block, const auto& entries) {
+  std::string text;
+  for (const auto& entry : entries) {
+    text.clear();
+    append(text, entry);
+    block.lines(text, 4);
+  }
 }
 
 /// More than people read.
@@ -303,14 +320,13 @@ std::string place_text(const PlaceInSource& where) {
 std::vector<std::string> write_texts(const PathLog& log) {
   std::vector<std::string> all;
   all.reserve(log.writes.size());
-  for (const auto& [number, assignment] : log.writes)
-    all.push_back(fmt::format("{} {} := {}", number, assignment.left, assignment.right));
+  for (const PathLog::Write& write : log.writes) append(all.emplace_back(), write);
   return all;
 }
 
 std::vector<std::string> definition_texts(std::span<const Equation> definitions) {
   std::vector<std::string> all;
-  for (const auto& [name, meaning] : definitions) all.push_back(name + " = " + meaning);
+  for (const Equation& definition : definitions) append(all.emplace_back(), definition);
   return all;
 }
 
@@ -323,7 +339,7 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
   const Ink ink(style.color);
   const std::string title = ink.bold(kTitle);
   std::string out;
-  out.reserve(kLineWidth * path.condition.size());
+  out.reserve(kLineWidth * (path.condition.size() + (path.log ? path.log->writes.size() : 0)));
   out.append("\n").append(title).append("  ").append(outcome_text(path, ink)) += '\n';
   if (!path.certain)
     out += ink.warning("  depends on a query that the solver could not decide") + '\n';
@@ -333,11 +349,10 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
   if (path.log) {
     const std::span<const Equation> definitions = path.log->definitions;
     Block writes("writes", ink, out), where("where", ink, out);
-    write_lines(writes, write_texts(*path.log));
+    write_lines(writes, path.log->writes);
     write_lines(where,
-                definition_texts(style.verbose ? definitions
-                                               : definitions.first(path.log->definitions_of_path)));
-    write_lines(where, definition_texts(path.log->late_reads));
+                style.verbose ? definitions : definitions.first(path.log->definitions_of_path));
+    write_lines(where, path.log->late_reads);
   }
   Block bound("bound", ink, out);
   if (path.heaps_left_out) bound.line("larger inputs are left out of this path");

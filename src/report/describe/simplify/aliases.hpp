@@ -9,6 +9,8 @@
 
 #include <heapsum/guard/trace/oracle.hpp>
 
+#include "describe/journal.hpp"
+
 namespace heapsum::report {
 
 class OpenAliases {
@@ -19,7 +21,8 @@ class OpenAliases {
   };
   enum class Test : std::uint8_t { of_late_read, other };
 
-  explicit OpenAliases(guard::TraceOracle& oracle) : oracle_(oracle) {}
+  OpenAliases(guard::TraceOracle& oracle, Journal& journal)
+      : oracle_(oracle), open_(journal), asked_(journal), queries_(journal) {}
 
   /// Adds the writes that the read may be behind, unless they are many.
   void add(const guard::Place& read);
@@ -31,9 +34,9 @@ class OpenAliases {
 
  private:
   guard::TraceOracle& oracle_;
-  std::vector<Pair> open_;
-  guard::Trace asked_;  // it keeps the oracle's notes for the next query
-  std::uint32_t queries_ = 0;
+  Journaled<std::vector<Pair>> open_;
+  Journaled<guard::Trace> asked_;  // it keeps the oracle's notes for the next query
+  Journaled<std::uint32_t> queries_;
 };
 
 }  // namespace heapsum::report

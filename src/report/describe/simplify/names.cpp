@@ -12,61 +12,63 @@ using guard::Content;
 using guard::Formula;
 using guard::NumberTerm;
 
-NameTable::NameTable(const syntax::Program& program, guard::Terms& terms, guard::TraceView& view)
+NameTable::NameTable(const syntax::Program& program, guard::Terms& terms, guard::TraceView& view,
+                     Journal& journal)
     : program_(program),
       terms_(terms),
       view_(view),
-      bools_(view.bools.size(), guard::kAbsent),
-      numbers_(view.numbers.size(), guard::kAbsent),
-      traced_bools_(bools_.size()),
-      traced_numbers_(numbers_.size()) {
-  names_.reserve(view.links.size());
+      names_(journal),
+      uses_(journal),
+      index_(journal),
+      cases_(journal),
+      bools_(journal),
+      numbers_(journal) {
   object(semantics::Location::null(), guard::kOnlyNull);
 }
 
-Name& NameTable::add(const Name::Key& key) {
+std::size_t NameTable::KeyHash::operator()(const Name::Key& key) const {
   auto hash = static_cast<std::uint64_t>(key.form);
   hash = (hash << 32U | key.base) * 0x9E3779B97F4A7C15ULL;
   hash += (std::uint64_t{key.detail} << 32U | key.after) * 0xD6E8FEB86659FD93ULL;
-  hash = (hash ^ hash >> 29U ^ key.index.node()) * 0x9E3779B97F4A7C15ULL;
-  const NameId id =
-      index_.find_or_add(hash, size(), [&](NameId other) { return names_[other].key == key; });
-  if (id < size()) return names_[id];
-  Name& name = names_.emplace_back();
-  name.key = key;
+  return hash ^ hash >> 29U ^ key.index.node();
+}
+
+NameId NameTable::add(Name name) {
+  if (const NameId* id = index_.find(name.key)) return *id;
   name.age = time_;
-  return name;
+  names_.push_back(name);
+  return index_.set(name.key, size() - 1);
 }
 
 NameId NameTable::object(semantics::Location l, guard::KindSet kinds) {
-  Name& name = add({.detail = semantics::deferred::label_of(l)});
-  name.location = l;
-  if (kinds != guard::kNoKind) name.kinds = kinds;
-  return id_of(name);
+  const NameId id =
+      add({.key = {.detail = semantics::deferred::label_of(l)}, .location = l, .kinds = kinds});
+  if (kinds != guard::kNoKind && names_[id].kinds != kinds) names_.edit(id).kinds = kinds;
+  return id;
 }
 
 NameId NameTable::parameter(std::uint32_t slot) {
-  return id_of(add({.form = Name::Form::parameter, .detail = slot}));
+  return add({{.form = Name::Form::parameter, .detail = slot}});
 }
 
 NameId NameTable::parameter(const Content& symbol) {
   const auto* f = std::get_if<Formula>(&symbol);
   const std::uint32_t number =
       f != nullptr ? terms_.node(*f).a : terms_.node(std::get<NumberTerm>(symbol)).symbol;
-  Name& name = add({Name::Form::parameter, static_cast<NameId>(symbol.index()), number});
-  name.value = symbol;
-  return (f != nullptr ? bools_ : numbers_)[number] = id_of(name);
+  const NameId id =
+      add({.key = {Name::Form::parameter, static_cast<NameId>(symbol.index()), number},
+           .value = symbol});
+  (f != nullptr ? bools_ : numbers_).take(number, id);
+  return id;
 }
 
 NameId NameTable::read(const Name::Key& key, syntax::ClassId owner, syntax::FieldSlot slot) {
-  Name& name = add(key);
-  if (name.hops > 0) return id_of(name);
   const Name& base = names_[key.base];
-  name.owner = owner;
-  name.slot = slot;
-  name.is_plain = base.is_plain && key.after == 0 && key.index.is_literal();
-  name.hops = base.hops + 1;
-  return id_of(name);
+  return add({.key = key,
+              .owner = owner,
+              .slot = slot,
+              .is_plain = base.is_plain && key.after == 0 && key.index.is_literal(),
+              .hops = base.hops + 1});
 }
 
 NameId NameTable::field(NameId base, const guard::Access& access, std::optional<NumberTerm> index) {
@@ -108,11 +110,10 @@ NameId NameTable::select(Cases cases) {
     cases = {{!cases[0].guard, cases[1].value}, cases[0]};
   cases_.push_back(std::move(cases));
   constexpr std::uint32_t kHopsOfSelect = 1U << 16U;
-  Name& name =
-      add({.form = Name::Form::select, .detail = static_cast<std::uint32_t>(cases_.size() - 1)});
-  name.is_plain = false;
-  name.hops = kHopsOfSelect;
-  return id_of(name);
+  const auto number = static_cast<std::uint32_t>(cases_.size() - 1);
+  return add({.key = {.form = Name::Form::select, .detail = number},
+              .is_plain = false,
+              .hops = kHopsOfSelect});
 }
 
 NameId NameTable::find(const Content& v) const {
@@ -142,32 +143,26 @@ Content NameTable::default_of(NameId read) const {
 
 Content NameTable::new_symbol(NameId id, const Content* traced) {
   const bool is_number = names_[id].key.form == Name::Form::read && type_of(id).is_number();
-  std::vector<NameId>& symbols = is_number ? numbers_ : bools_;
+  Symbols& symbols = is_number ? numbers_ : bools_;
   if (traced) {
     const std::uint32_t own = is_number ? terms_.node(std::get<NumberTerm>(*traced)).symbol
                                         : terms_.node(std::get<Formula>(*traced)).a;
-    if (own < (is_number ? traced_numbers_ : traced_bools_) && symbols[own] == guard::kAbsent) {
-      symbols[own] = id;
+    if (own < Symbols::kFirstOwn && symbols[own] == guard::kAbsent) {
+      symbols.take(own, id);
       return *traced;
     }
   }
-  symbols.push_back(id);
-  if (!is_number) return terms_.symbol(guard::BoolSymbol(symbols.size() - 1));
-  return terms_.symbol(guard::NumberSymbol(symbols.size() - 1),
-                       semantics::number_type(type_of(id).kind));
+  const std::uint32_t symbol = symbols.add(id);
+  if (!is_number) return terms_.symbol(guard::BoolSymbol(symbol));
+  return terms_.symbol(guard::NumberSymbol(symbol), semantics::number_type(type_of(id).kind));
 }
 
 Content NameTable::value(NameId id, const Content* traced) {
-  Name& name = names_[id];
-  if (!name.value) {
-    if (name.key.form == Name::Form::read && !type_of(id).is_reference()) {
-      name.value = new_symbol(id, traced);
-    } else {
-      name.value.emplace(id);
-      return id;
-    }
-  }
-  return *name.value;
+  if (names_[id].value) return *names_[id].value;
+  const bool is_primitive = names_[id].key.form == Name::Form::read && !type_of(id).is_reference();
+  const Content made = is_primitive ? new_symbol(id, traced) : Content(id);
+  names_.edit(id).value = made;
+  return made;
 }
 
 NameId NameTable::simplest(NameId id) const {
@@ -189,7 +184,7 @@ Content NameTable::simplest(const Content& v) const {
 
 NameId NameTable::use(NameId id) {
   id = simplest(id);
-  ++names_[id].uses;
+  uses_.set(id, uses_[id] + 1);
   return id;
 }
 
@@ -197,14 +192,14 @@ Content NameTable::use(const Content& v) {
   const NameId id = find(v);
   if (id == guard::kAbsent) return v;
   if (names_[id].equal) return use(simplest(v));
-  ++names_[id].uses;
+  uses_.set(id, uses_[id] + 1);
   return v;
 }
 
-Formula NameTable::use_atom(Name& atom, const Content* traced) {
-  ++atom.uses;
-  if (!atom.value) atom.value = new_symbol(id_of(atom), traced);
-  return std::get<Formula>(atom.equal ? *atom.equal : *atom.value);
+Formula NameTable::use_atom(NameId atom, const Content* traced) {
+  uses_.set(atom, uses_[atom] + 1);
+  if (!names_[atom].value) names_.edit(atom).value = new_symbol(atom, traced);
+  return std::get<Formula>(names_[atom].equal.value_or(*names_[atom].value));
 }
 
 Formula NameTable::same(NameId a, NameId b, const Content* traced) {
@@ -214,19 +209,16 @@ Formula NameTable::same(NameId a, NameId b, const Content* traced) {
   // An access path of the input leads to no allocated object.
   const bool are_plain = names_[a].is_plain && names_[b].is_plain;
   if (are_plain && is_allocated(b)) return guard::no();
-  Name& atom = add({Name::Form::same, a, b});
-  atom.is_plain = are_plain;
-  atom.hops = names_[a].hops;
-  return use_atom(atom, traced);
+  return use_atom(
+      add({.key = {Name::Form::same, a, b}, .is_plain = are_plain, .hops = names_[a].hops}),
+      traced);
 }
 
 Formula NameTable::among(NameId a, guard::KindSet kinds, const Content* traced) {
   if (names_[a].kinds != guard::kNoKind)
     return guard::constant(view_.signature.kinds.overlap(names_[a].kinds, kinds));
   // Which kinds the atom lists depends on the tests before it, so it keeps its place among them.
-  Name& atom = add({Name::Form::among, a, kinds});
-  atom.is_plain = false;
-  return use_atom(atom, traced);
+  return use_atom(add({.key = {Name::Form::among, a, kinds}, .is_plain = false}), traced);
 }
 
 bool NameTable::is_simpler(NameId a, NameId b) const {
@@ -249,7 +241,7 @@ void NameTable::carry(const NameTable& from, NameId id) {
     // A new name keeps its rank, so that no equation changes its direction and undoes the others.
     const NameId next = size();
     carried_[id] = like(old, use(carried_[old.key.base]), 0);
-    if (carried_[id] == next) names_[next].hops = old.hops;
+    if (carried_[id] == next) names_.edit(next).hops = old.hops;
   }
 }
 

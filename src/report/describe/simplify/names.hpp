@@ -8,9 +8,10 @@
 #include <optional>
 #include <vector>
 
-#include <heapsum/base/index_table.hpp>
 #include <heapsum/guard/trace/view.hpp>
 #include <heapsum/semantics/heap.hpp>
+
+#include "describe/journal.hpp"
 
 namespace heapsum::report {
 
@@ -35,7 +36,6 @@ struct Name {
   guard::KindSet kinds = guard::kNoKind;  // object
   bool is_plain = true;                   // it depends on no write, select or symbolic index
   std::uint32_t hops = 0, age = 0;  // of the access path by which the program first reached it
-  std::uint32_t uses = 0;
   std::optional<guard::Content> value{};  // itself, once it has been used as a value
   std::optional<guard::Content> equal{};  // a simpler value
 };
@@ -48,8 +48,8 @@ class NameTable {
   /// The first case whose guard holds gives the value, and else the last one.
   using Cases = std::vector<guard::Cell<NameId>>;
 
-  /// The view has all symbols of the trace.
-  NameTable(const syntax::Program& program, guard::Terms& terms, guard::TraceView& view);
+  NameTable(const syntax::Program& program, guard::Terms& terms, guard::TraceView& view,
+            Journal& journal);
 
   [[nodiscard]] const Name& operator[](NameId id) const { return names_[id]; }
   [[nodiscard]] NameId size() const { return static_cast<NameId>(names_.size()); }
@@ -85,12 +85,13 @@ class NameTable {
   /// The same, and notes that the printed path has the value.
   guard::Content use(const guard::Content& v);
   NameId use(NameId id);
+  [[nodiscard]] std::uint32_t uses(NameId id) const { return uses_[id]; }
 
   /// Both are the simplest names of their references.
   guard::Formula same(NameId a, NameId b, const guard::Content* traced = nullptr);
   guard::Formula among(NameId a, guard::KindSet kinds, const guard::Content* traced = nullptr);
   [[nodiscard]] bool is_simpler(NameId a, NameId b) const;
-  void equate(NameId id, const guard::Content& simpler) { names_[id].equal = simpler; }
+  void equate(NameId id, const guard::Content& simpler) { names_.edit(id).equal = simpler; }
 
   [[nodiscard]] syntax::Type type_of(NameId read) const;
   [[nodiscard]] bool is_allocated(NameId id) const;
@@ -101,25 +102,45 @@ class NameTable {
   guard::Content carried(const NameTable& from, NameId id);
 
  private:
-  /// Returns the name with this key. A new one has only its key and its age.
-  Name& add(const Name::Key& key);
-  [[nodiscard]] NameId id_of(const Name& name) const {
-    return static_cast<NameId>(&name - names_.data());
-  }
+  struct KeyHash {
+    std::size_t operator()(const Name::Key& key) const;
+  };
+  /// The names of the boolean or the numeric symbols. A name that gets none of the trace's has a number that no trace reaches.
+  class Symbols {
+   public:
+    static constexpr std::uint32_t kFirstOwn = 1U << 28U;
+
+    explicit Symbols(Journal& journal) : traced_(journal, guard::kAbsent), own_(journal) {}
+    NameId operator[](std::uint32_t symbol) const {
+      return symbol < kFirstOwn ? traced_[symbol] : own_[symbol - kFirstOwn];
+    }
+    void take(std::uint32_t traced, NameId id) { traced_.set(traced, id); }
+    std::uint32_t add(NameId id) {
+      own_.push_back(id);
+      return kFirstOwn + static_cast<std::uint32_t>(own_.size() - 1);
+    }
+
+   private:
+    JournaledTable<NameId> traced_;
+    JournaledVector<NameId> own_;
+  };
+
+  /// Returns the name with the key of this one, which it adds if there is none.
+  NameId add(Name name);
   [[nodiscard]] NameId find(const guard::Content& v) const;
   void carry(const NameTable& from, NameId id);
   NameId read(const Name::Key& key, syntax::ClassId owner, syntax::FieldSlot slot);
-  guard::Formula use_atom(Name& atom, const guard::Content* traced);
+  guard::Formula use_atom(NameId atom, const guard::Content* traced);
   guard::Content new_symbol(NameId id, const guard::Content* traced);
 
   const syntax::Program& program_;
   guard::Terms& terms_;
   guard::TraceView& view_;
-  std::vector<Name> names_;
-  IndexTable index_;
-  std::vector<Cases> cases_;
-  std::vector<NameId> bools_, numbers_;  // by symbol
-  std::size_t traced_bools_, traced_numbers_;
+  JournaledVector<Name> names_;
+  JournaledTable<std::uint32_t> uses_;  // by name
+  JournaledMap<Name::Key, NameId, KeyHash> index_;
+  JournaledVector<Cases> cases_;
+  Symbols bools_, numbers_;
   std::vector<NameId> carried_;  // by name of the earlier table
   std::uint32_t time_ = 0;
 };

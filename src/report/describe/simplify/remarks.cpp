@@ -7,26 +7,24 @@ namespace heapsum::report {
 
 const Holder* SimplePath::holder_of(const semantics::AccessPath& reference) const {
   const auto id = late_names_.find(&reference);
-  if (id == late_names_.end()) return nullptr;
-  const auto found = pass_->holders_of_references.find(id->second);
-  return found != pass_->holders_of_references.end() && found->second.event < horizon_
-             ? &found->second
-             : nullptr;
+  const Holder* found =
+      id == late_names_.end() ? nullptr : pass_->holders_of_references.find(id->second);
+  return found != nullptr && found->event < horizon_ ? found : nullptr;
 }
 
 const Holder* SimplePath::holder_of(guard::NumberTerm number) const {
-  const auto found = pass_->holders_of_numbers.find(number);
-  return found != pass_->holders_of_numbers.end() && found->second.event < horizon_ ? &found->second
-                                                                                    : nullptr;
+  const Holder* found =
+      number.is_literal() ? nullptr : pass_->holders_of_numbers.find(number.node());
+  return found != nullptr && found->event < horizon_ ? found : nullptr;
 }
 
 std::vector<SimplePath::Case> SimplePath::cases_of(const semantics::AccessPath& read) const {
   const auto id = late_names_.find(&read);
-  if (id == late_names_.end()) return {};
-  const auto found = pass_->late_reads.find(id->second);
-  if (found == pass_->late_reads.end()) return {};
+  const auto* found = id == late_names_.end() ? nullptr : pass_->late_reads.find(id->second);
+  if (found == nullptr) return {};
   std::vector<Case> all;
-  for (const auto& [when, value] : found->second) all.push_back({when, shown(value)});
+  all.reserve(found->size());
+  for (const auto& [when, value] : *found) all.push_back({when, shown(value)});
   return all;
 }
 

@@ -12,17 +12,17 @@ using guard::Content;
 using semantics::AccessPathPtr;
 using semantics::Location;
 
-SimplePath::SimplePath(const FrontEnd& source, const semantics::Machine& machine,
-                       const semantics::Config& ended)
+SimplePath::SimplePath(const FrontEnd& source, const semantics::Machine& machine)
     : source_(source),
       program_(machine.program()),
       view_(machine.oracle().traces()->view()),
-      ended_(ended),
-      events_(ended.history.with_conditions()) {
-  constexpr int kMostPasses = 3;
-  view_.follow(ended.trace);
-  for (int pass = 0; pass < kMostPasses && (!pass_ || pass_->tests.has_late_fact()); ++pass)
-    pass_ = std::make_unique<Translation>(source, machine, ended.trace, events_, pass_.get());
+      passes_(source, machine) {}
+
+void SimplePath::follow(const semantics::Config& ended) {
+  ended_ = &ended;
+  pass_ = &passes_.follow(ended);
+  for (; paths_.size() > passes_.kept().names; paths_.pop_back())
+    if (paths_.back() && !late_names_.empty()) late_names_.erase(paths_.back().get());
 }
 
 void SimplePath::add_heap(semantics::deferred::Expansion& shown) {
@@ -34,7 +34,7 @@ void SimplePath::add_heap(semantics::deferred::Expansion& shown) {
 
 /// Adds the allocated objects that the writes, the result or a select lead to.
 void SimplePath::add_private_fields() {
-  if (ended_.heap.made_count() == 0) return;
+  if (ended_->heap.made_count() == 0) return;
   const NameTable& names = pass_->names;
   semantics::BreadthFirst<NameId> reached;
   const auto reach = [&](const Content& v) {
@@ -55,8 +55,8 @@ void SimplePath::add_private_fields() {
   };
   scan_writes();
   for (const guard::TermId select : view_.selects) reach(pass_->name_of(select));
-  if (!std::holds_alternative<semantics::Unread>(ended_.outcome().value))
-    reach(pass_->value(ended_.outcome().value));
+  if (!std::holds_alternative<semantics::Unread>(ended_->outcome().value))
+    reach(pass_->value(ended_->outcome().value));
   reached.walk([&](NameId id, std::size_t) {
     if (names.is_allocated(id)) {
       add_fields_of(names[id].location);
@@ -69,7 +69,7 @@ void SimplePath::add_private_fields() {
 void SimplePath::add_fields_of(Location l) {
   using namespace semantics::deferred;
   NameTable& names = pass_->names;
-  const semantics::Object& object = ended_.heap[l];
+  const semantics::Object& object = ended_->heap[l];
   const NameId holder = names.object(l, guard::kNoKind);
   const guard::TermId term = term_at(view_, l);
   const auto is_in_log = [&](std::size_t f) {
@@ -133,15 +133,36 @@ void SimplePath::name_objects(semantics::deferred::Expansion& shown) {
 
 std::vector<SimplePath::Line> SimplePath::lines() const {
   const std::vector<ShownTests::Test>& tests = pass_->tests.all();
+  const std::vector<std::uint32_t>& carried = pass_->tests.carried_facts();
   std::vector<Line> all;
   all.reserve(tests.size() + pass_->log.size());
-  for (std::uint32_t i = 0; i < tests.size(); ++i)
-    all.push_back({Line::Kind::test, i, tests[i].event + 1});
-  for (std::uint32_t w = 1; w <= pass_->log.size(); ++w)
-    if (const WriteLog::Write& write = pass_->log[w]; !write.is_hidden)
-      all.push_back({Line::Kind::write, w, write.events, written(write)});
-  std::ranges::stable_sort(all, {}, &Line::events);
+  auto fact = carried.begin();
+  auto other = static_cast<std::uint32_t>(carried.size());
+  const auto add_tests_before = [&](std::size_t event) {
+    while (fact != carried.end() || other < tests.size()) {
+      const bool is_fact = fact != carried.end() &&
+                           (other == tests.size() || tests[*fact].event <= tests[other].event);
+      if (tests[is_fact ? *fact : other].event >= event) return;
+      const std::uint32_t next = is_fact ? *fact++ : other++;
+      all.push_back({Line::Kind::test, next, tests[next].event + 1});
+    }
+  };
+  for (std::uint32_t w = 1; w <= pass_->log.size(); ++w) {
+    const WriteLog::Write& write = pass_->log[w];
+    if (write.is_hidden) continue;
+    add_tests_before(write.events);
+    const Content value = written(write);
+    all.push_back({Line::Kind::write, w, write.events, value,
+                   pass_->names.name_of(value).value_or(NameTable::kNull)});
+  }
+  add_tests_before(SIZE_MAX);
   return all;
+}
+
+bool SimplePath::is_kept(const Line& line) const {
+  const Translation::Sizes kept = passes_.kept();
+  return line.kind == Line::Kind::test ? line.index < kept.tests
+                                       : line.index <= kept.writes && line.name < kept.names;
 }
 
 /// A later test may have equated the value with one that depends on no write.
@@ -160,7 +181,7 @@ semantics::Event SimplePath::test(const Line& line) const {
   using Kind = semantics::Event::Kind;
   const NameTable& names = pass_->names;
   const ShownTests::Test& test = pass_->tests.all()[line.index];
-  semantics::Event e = events_[test.event];
+  semantics::Event e = passes_.events()[test.event];
   e.forced = false;
   e.added = test.formula;
   const auto atom = names.name_of(test.formula);
@@ -234,10 +255,10 @@ const AccessPathPtr& SimplePath::path(NameId id) {
 
 AccessPathPtr SimplePath::new_path(NameId id) const {
   const Name& name = pass_->names[id];
-  if (name.location.is_input()) return ended_.heap.input(name.location).name;
+  if (name.location.is_input()) return ended_->heap.input(name.location).name;
   if (name.key.form == Name::Form::parameter && name.key.base != 0) {
     const bool is_bool = std::holds_alternative<guard::Formula>(*name.value);
-    const auto& symbols = is_bool ? ended_.inputs.bools : ended_.inputs.ints;
+    const auto& symbols = is_bool ? ended_->inputs.bools : ended_->inputs.ints;
     // The state has its parameters, unless it was cut before them.
     return name.key.detail < symbols.size() ? symbols[name.key.detail].name : nullptr;
   }

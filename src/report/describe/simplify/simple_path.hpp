@@ -12,7 +12,7 @@
 
 #include <heapsum/semantics/expansion.hpp>
 
-#include "describe/simplify/translation.hpp"
+#include "describe/simplify/passes.hpp"
 
 namespace heapsum::report {
 
@@ -22,23 +22,29 @@ class SimplePath {
   struct Line {
     enum class Kind : std::uint8_t { test, write };
     Kind kind = Kind::test;
-    std::uint32_t index = 0;  // in ShownTests or in the WriteLog
-    std::size_t events = 0;   // so many have happened by then
-    guard::Content value{};   // of a write
+    std::uint32_t index = 0;         // in ShownTests or in the WriteLog
+    std::size_t events = 0;          // so many have happened by then
+    guard::Content value{};          // of a write
+    NameId name = NameTable::kNull;  // of that value, if it has one
+    bool operator==(const Line&) const = default;
   };
   struct Case {
     guard::Formula guard;
     semantics::Value value;
   };
 
-  SimplePath(const FrontEnd& source, const semantics::Machine& machine,
-             const semantics::Config& ended);
+  SimplePath(const FrontEnd& source, const semantics::Machine& machine);
+
+  /// Becomes the path of the state, which must outlive its use.
+  void follow(const semantics::Config& ended);
   /// Names the input objects of `shown`, which is the ended state or its expansion.
   void add_heap(semantics::deferred::Expansion& shown);
 
   /// Returns them in the order of the program. The fields of an allocated object appear where a term first could read them, or
   /// at the end.
   [[nodiscard]] std::vector<Line> lines() const;
+  /// True if an equal line of the path before had the same meaning.
+  [[nodiscard]] bool is_kept(const Line& line) const;
   /// Returns an event that is not forced.
   [[nodiscard]] semantics::Event test(const Line& line) const;
   semantics::deferred::Assignment write(const Line& line);
@@ -78,9 +84,9 @@ class SimplePath {
   const FrontEnd& source_;
   const syntax::Program& program_;
   guard::TraceView& view_;
-  const semantics::Config& ended_;
-  std::vector<semantics::Event> events_;
-  std::unique_ptr<Translation> pass_;
+  Passes passes_;
+  const semantics::Config* ended_ = nullptr;
+  Translation* pass_ = nullptr;
   std::vector<semantics::AccessPathPtr> paths_;                          // by name
   std::unordered_map<const semantics::AccessPath*, NameId> late_names_;  // that are not plain
   std::size_t horizon_ = SIZE_MAX;

@@ -2,6 +2,8 @@
 #include "describe/simplify/tests.hpp"
 
 #include <algorithm>
+#include <numeric>
+#include <span>
 
 #include <heapsum/guard/trace/substitution.hpp>
 
@@ -14,24 +16,30 @@ using guard::NumberTerm;
 
 void ShownTests::add_facts_of(const ShownTests& earlier) {
   const NameTable& from = earlier.names_;
+  const Part part = earlier.late_part();
+  const auto facts = std::span(earlier.facts_.all()).first(part.facts);
   // The equations come first, and of those the short ones, since they shorten the others.
   std::vector<std::pair<std::uint32_t, std::size_t>> equations;
   std::vector<const Test*> others;
-  for (const Test& fact : earlier.facts_) {
+  for (const Test& fact : facts) {
     const auto id = fact.formula.negated() ? std::nullopt : from.name_of(fact.formula);
     if (id && from[*id].key.form == Name::Form::same) {
-      equations.emplace_back(from[*id].hops, &fact - earlier.facts_.data());
+      equations.emplace_back(from[*id].hops, &fact - facts.data());
     } else {
       others.push_back(&fact);
     }
   }
   std::ranges::sort(equations);
-  all_.reserve(earlier.all_.size());
-  for (const auto& [hops, at] : equations) show(carried(from, earlier.facts_[at]));
+  is_carrying_ = true;
+  for (const auto& [hops, at] : equations) show(carried(from, facts[at]));
   for (const Test* fact : others) show(carried(from, *fact));
-  facts_ = all_;
-  has_fact_ = earlier.has_fact_;
-  has_late_fact_ = false;
+  is_carrying_ = false;
+  for (const Test& fact : all()) facts_.push_back(fact);
+  for (std::size_t event = 0; event < part.events; ++event)
+    if (earlier.has_fact_for(event)) has_fact_.set(event, 1);
+  carried_.resize(all_.size());
+  std::iota(carried_.begin(), carried_.end(), 0U);
+  std::ranges::sort(carried_, {}, [&](std::uint32_t i) { return std::pair(all_[i].event, i); });
 }
 
 ShownTests::Test ShownTests::carried(const NameTable& from, const Test& fact) {
@@ -58,17 +66,25 @@ ShownTests::Test ShownTests::carried(const NameTable& from, const Test& fact) {
 }
 
 void ShownTests::add(const Test& test) {
-  if (test.formula.is_true() || split(test)) return;
+  if (test.formula.is_true() || ranges_.was_added(test.formula)) return;
+  if (!split(test)) add_unsplit(test);
+  note_if_late(test.event);
+}
+
+void ShownTests::add_unsplit(const Test& test) {
   const std::size_t facts = facts_.size();
   show(test);
-  if (facts_.size() == facts || facts_.back().formula != test.formula) return;
-  has_fact_.resize(std::max(has_fact_.size(), test.event + 1));
-  has_fact_[test.event] = 1;
+  if (facts_.size() > facts && facts_.back().formula == test.formula) has_fact_.set(test.event, 1);
 }
 
 void ShownTests::add_alias(const Test& fact) {
   show(fact);
-  has_late_fact_ = true;
+  is_late_ = true;
+  note_if_late(fact.event);
+}
+
+void ShownTests::note_if_late(std::size_t event) {
+  if (std::exchange(is_late_, false)) late_part_.edit() = {event + 1, facts_.size()};
 }
 
 void ShownTests::show(const Test& test) {
@@ -108,9 +124,9 @@ void ShownTests::equate(NameId id, const Content& simpler, const Test& fact) {
   if (names_[id].equal || (other && names_[*other].equal)) return;
   if (!is_shown(id) || (other && !is_shown(*other))) return;
   names_.equate(id, simpler);
-  if (!names_[id].is_plain) return;
+  if (!names_[id].is_plain || is_carrying_) return;
   facts_.push_back(fact);
-  has_late_fact_ |= names_[id].uses > 1;
+  is_late_ |= names_.uses(id) > 1;
 }
 
 void ShownTests::learn_of_symbol(const Test& literal, NameId id) {
@@ -236,7 +252,7 @@ bool ShownTests::split(const Test& test) {
   show({test.event, hit});
   show({test.event, rest, is_left ? std::get<NameId>(value) : test.left});
   if (names_.name_of(names_.simplest(value)) != read) names_.equate(*read, value);
-  has_late_fact_ = true;
+  is_late_ = true;
   return true;
 }
 

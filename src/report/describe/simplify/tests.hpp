@@ -23,10 +23,26 @@ class ShownTests {
     std::optional<NameId> left{};  // of an equation between references, as the program has it
   };
 
-  ShownTests(const FrontEnd& source, NameTable& names, Ranges& ranges, WriteLog& log)
-      : source_(source), names_(names), terms_(names.terms()), ranges_(ranges), log_(log) {}
+  /// The part of a path up to a fact that came too late for a use of its names. Another pass that begins with the facts of that
+  /// part is simpler.
+  struct Part {
+    std::size_t events = 0, facts = 0;
+    bool operator==(const Part&) const = default;
+  };
 
-  /// Begins with the facts of an earlier pass over the same path.
+  ShownTests(const FrontEnd& source, NameTable& names, Ranges& ranges, WriteLog& log,
+             Journal& journal)
+      : source_(source),
+        names_(names),
+        terms_(names.terms()),
+        ranges_(ranges),
+        log_(log),
+        all_(journal),
+        facts_(journal),
+        has_fact_(journal),
+        late_part_(journal) {}
+
+  /// Begins with the facts of the late part of an earlier pass over the same path.
   void add_facts_of(const ShownTests& earlier);
   void add(const Test& test);
   /// Adds an equation or a difference of plain names that the tests imply.
@@ -38,15 +54,18 @@ class ShownTests {
   std::vector<guard::Cell<guard::Content>> cases_of(NameId read);
 
   /// True if a fact says all that the event's test says.
-  [[nodiscard]] bool has_fact_for(std::size_t event) const {
-    return event < has_fact_.size() && has_fact_[event] != 0;
-  }
-  [[nodiscard]] const std::vector<Test>& all() const { return all_; }
-  /// True if a fact came too late for a use of its names, so that another pass would be simpler.
-  [[nodiscard]] bool has_late_fact() const { return has_late_fact_; }
+  [[nodiscard]] bool has_fact_for(std::size_t event) const { return has_fact_[event] != 0; }
+  /// Returns the facts of the earlier pass, and then the others in the order of their events.
+  [[nodiscard]] const std::vector<Test>& all() const { return all_.all(); }
+  /// Returns the indices of those facts, in the order of their events.
+  [[nodiscard]] const std::vector<std::uint32_t>& carried_facts() const { return carried_; }
+  /// Returns the longest such part, which is empty if no fact was late.
+  [[nodiscard]] Part late_part() const { return *late_part_; }
 
  private:
   Test carried(const NameTable& from, const Test& fact);
+  void add_unsplit(const Test& test);
+  void note_if_late(std::size_t event);
   void show(const Test& test);
   void learn(const Test& literal);
   void learn_of_symbol(const Test& literal, NameId id);
@@ -64,9 +83,12 @@ class ShownTests {
   guard::Terms& terms_;
   Ranges& ranges_;
   WriteLog& log_;
-  std::vector<Test> all_, facts_;
-  std::vector<std::uint8_t> has_fact_;  // by event
-  bool has_late_fact_ = false;
+  JournaledVector<Test> all_, facts_;
+  std::vector<std::uint32_t> carried_;
+  JournaledTable<std::uint8_t> has_fact_;  // by event
+  Journaled<Part> late_part_;
+  bool is_carrying_ = false;
+  bool is_late_ = false;  // a fact of the test at hand
 };
 
 }  // namespace heapsum::report

@@ -18,28 +18,52 @@ guard::TermId unconditional(const guard::TraceView& view, guard::TermId t) {
 }
 
 Translation::Translation(const FrontEnd& source, const semantics::Machine& machine,
-                         const guard::Trace& trace, std::span<const semantics::Event> events,
                          const Translation* earlier)
-    : ranges(machine.terms()),
-      names(machine.program(), machine.terms(), machine.oracle().traces()->view()),
-      tests(source, names, ranges, log),
+    : ranges(machine.terms(), journal_),
+      names(machine.program(), machine.terms(), machine.oracle().traces()->view(), journal_),
+      tests(source, names, ranges, log, journal_),
       source_(source),
       terms_(machine.terms()),
-      view_(machine.oracle().traces()->view()),
-      trace_{trace.newest},
-      events_(events) {
-  references_.reserve(view_.terms.size());
-  bools_.reserve(view_.bools.size());
-  numbers_.reserve(view_.numbers.size());
+      view_(machine.oracle().traces()->view()) {
+  writes_.push_back(0);
   if (earlier != nullptr) {
+    basis_ = earlier->tests.late_part();
     tests.add_facts_of(earlier->tests);
   } else {
-    aliases_.emplace(*machine.oracle().traces());
+    aliases_.emplace(*machine.oracle().traces(), journal_);
+    checkpoints_.push_back({{}, journal_.mark()});
   }
+}
+
+bool Translation::is_based_on(const Translation& earlier) const {
+  return basis_ == earlier.tests.late_part() && basis_.events <= earlier.kept_events_;
+}
+
+/// A later pass has no checkpoint within its basis, since a path that leaves the basis needs another pass.
+void Translation::go_back_to(TracePrefix shared) {
+  if (checkpoints_.empty()) return;
+  while (checkpoints_.back().done.links > shared.links ||
+         checkpoints_.back().done.events > shared.events)
+    checkpoints_.pop_back();
+  const Checkpoint& to = checkpoints_.back();
+  journal_.undo_to(to.mark);
+  link_ = to.done.links;
+  kept_events_ = event_ = to.done.events;
+  first_part_ = to.first_part;
+  moment_ = WriteLog::Moment::present;
+  kept_ = {names.size(), tests.all().size(), log.size()};
+}
+
+void Translation::follow(const guard::Trace& trace, std::span<const semantics::Event> events,
+                         TracePrefix shared) {
+  go_back_to(shared);
+  trace_.newest = trace.newest;
+  events_ = events;
   for (; link_ < trace.newest->size; ++link_) {
     names.set_time(static_cast<std::uint32_t>(link_));
     std::visit([&](const auto& entry) { this->add(entry); }, view_.links[link_]->entry);
   }
+  names.set_time(static_cast<std::uint32_t>(link_));
   while (event_ < events_.size()) add_test(event_++);
 }
 
@@ -67,7 +91,7 @@ bool Translation::note_late_read(const Content& v) {
   if (!id || names[*id].key.after == 0 || moment_ != WriteLog::Moment::present ||
       late_reads.contains(*id))
     return false;
-  late_reads.emplace(*id, tests.cases_of(*id));
+  late_reads.set(*id, tests.cases_of(*id));
   return true;
 }
 
@@ -123,7 +147,7 @@ void Translation::add(const guard::Element& element) {
   if (element.is_write) {
     log.write(place, value(element.value), event_);
     for (std::size_t w = std::exchange(first_part_, guard::kAbsent); w < writes_.size(); ++w)
-      writes_[w] = log.last(place);
+      writes_.edit(w) = log.last(place);
     return;
   }
   // The read takes the place of its case for each element.
@@ -134,19 +158,22 @@ void Translation::add(const guard::Element& element) {
   };
   if (const auto* t = std::get_if<guard::TermId>(&element.value)) {
     if (view_.terms[*t].cases && names[references_[*t]].key.form == Name::Form::select)
-      references_[*t] = std::get<NameId>(own());
+      references_.edit(*t) = std::get<NameId>(own());
   } else if (const auto* f = std::get_if<Formula>(&element.value)) {
     if (is_translated({false, f->node()})) return;
     const Formula found = std::get<Formula>(own());
-    images_.emplace(guard::NodeRef{false, f->node()}, f->negated() ? !found : found);
+    images_.set(guard::NodeRef{false, f->node()}, f->negated() ? !found : found);
   } else if (const NumberTerm n = std::get<NumberTerm>(element.value);
              !n.is_literal() && !is_translated({true, n.node()})) {
-    images_.emplace(guard::NodeRef{true, n.node()}, own());
+    images_.set(guard::NodeRef{true, n.node()}, own());
   }
 }
 
 void Translation::add(const guard::Literal& literal) {
-  if (event_ < events_.size() && events_[event_].added == literal.formula) add_test(event_++);
+  if (event_ == events_.size() || events_[event_].added != literal.formula) return;
+  add_test(event_++);
+  if (event_ >= basis_.events)
+    checkpoints_.push_back({{link_ + 1, event_}, journal_.mark(), first_part_});
 }
 
 void Translation::add_test(std::size_t event) {
@@ -173,7 +200,7 @@ void Translation::add_holders(std::size_t event) {
     const auto note = [&](auto& holders, const auto& key) {
       if (holders.contains(key) || !source_.is_users(e.where)) return;
       if (std::string stem = stem_of(source_, *held.variable); !stem.empty())
-        holders.emplace(key, Holder{std::move(stem), event});
+        holders.set(key, Holder{std::move(stem), event});
     };
     if (const auto* r = std::get_if<semantics::Reference>(&held.value)) {
       if (!r->is_certain() || !r->location().is_symbolic()) continue;
@@ -182,7 +209,7 @@ void Translation::add_holders(std::size_t event) {
     } else if (const NumberTerm t = std::get<NumberTerm>(held.value);
                !t.is_literal() && terms_.node(t).kind != guard::NumberKind::symbol) {
       const NumberTerm number = std::get<NumberTerm>(value(Content(t)));
-      if (has_many_operands(terms_, number)) note(holders_of_numbers, number);
+      if (has_many_operands(terms_, number)) note(holders_of_numbers, number.node());
     }
   }
 }
@@ -239,8 +266,8 @@ void Translation::translate(guard::NodeRef root) {
   guard::post_order(
       terms_, root, stack_, [&](guard::NodeRef n) { return is_translated(n); },
       [&](guard::NodeRef n) {
-        images_.emplace(n, n.is_number ? Content(rebuilt(terms_.number_term(n.index)))
-                                       : rebuilt(Formula::from_code(n.index << 1U)));
+        images_.set(n, n.is_number ? Content(rebuilt(terms_.number_term(n.index)))
+                                   : rebuilt(Formula::from_code(n.index << 1U)));
       });
 }
 

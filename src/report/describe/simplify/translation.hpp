@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// One pass over a trace, which translates its terms, writes and tests into the names of a printed path.
+// One pass over a trace, which translates its terms, writes and tests into the names of a printed path. It goes on
+// from where the trace leaves the one before it, and the result is the same as from the root.
 #pragma once
 
-#include <map>
-#include <memory_resource>
 #include <span>
-#include <unordered_map>
 #include <vector>
 
 #include <heapsum/semantics/machine.hpp>
@@ -17,11 +15,31 @@
 
 namespace heapsum::report {
 
+/// The first so many entries of a trace, and of the events that have its tests.
+struct TracePrefix {
+  std::size_t links = 0, events = 0;
+};
+
 class Translation {
+  Journal journal_;  // it comes before all that it serves
+
  public:
-  /// `events` have the tests of the trace.
-  Translation(const FrontEnd& source, const semantics::Machine& machine, const guard::Trace& trace,
-              std::span<const semantics::Event> events, const Translation* earlier);
+  /// The numbers of names, tests and writes.
+  struct Sizes {
+    std::size_t names = 0, tests = 0, writes = 0;
+  };
+
+  /// A later pass begins with the facts of the late part of an earlier one.
+  Translation(const FrontEnd& source, const semantics::Machine& machine,
+              const Translation* earlier);
+
+  /// True if the earlier pass still has the late part with which this one began.
+  [[nodiscard]] bool is_based_on(const Translation& earlier) const;
+  /// The view is at the trace, which has `shared` in common with the last one.
+  void follow(const guard::Trace& trace, std::span<const semantics::Event> events,
+              TracePrefix shared);
+  /// Returns what the last call of `follow` has kept. A write may have been hidden since.
+  [[nodiscard]] Sizes kept() const { return kept_; }
   /// Translates the entries that the expansion has added. The view is at its trace.
   void add_rest();
 
@@ -35,22 +53,29 @@ class Translation {
 
   Ranges ranges;
   NameTable names;
-  WriteLog log{names, ranges};
+  WriteLog log{names, ranges, journal_};
   ShownTests tests;
   Elements elements{names, ranges};
-  /// The first variable that held a reference whose name is not plain, or a number with many operands.
-  std::map<NameId, Holder> holders_of_references;
-  std::map<guard::NumberTerm, Holder> holders_of_numbers;
+  /// The first variable that held a reference whose name is not plain, or a number with many operands, by its node.
+  JournaledMap<NameId, Holder> holders_of_references{journal_};
+  JournaledMap<std::uint32_t, Holder> holders_of_numbers{journal_};
   /// The cases of each read behind a write, as ShownTests::cases_of gave them at the read.
-  std::map<NameId, std::vector<guard::Cell<guard::Content>>> late_reads;
+  JournaledMap<NameId, std::vector<guard::Cell<guard::Content>>> late_reads{journal_};
 
  private:
+  /// The state right after a test depends on no later event, so a path that shares the test may go on from there.
+  struct Checkpoint {
+    TracePrefix done;
+    Journal::Mark mark = 0;
+    std::size_t first_part = guard::kAbsent;
+  };
   /// An atom is translated where it is used, with the equations that are known by then.
   struct Bool {
     guard::Formula value{};
     const guard::Symbol* atom = nullptr;
   };
 
+  void go_back_to(TracePrefix shared);
   void add(const guard::Term& term);
   void add(const guard::Write& write);
   void add(const guard::Symbol& symbol);
@@ -80,14 +105,18 @@ class Translation {
   std::span<const semantics::Event> events_;
   std::size_t link_ = 0, event_ = 0;  // the next ones
   WriteLog::Moment moment_ = WriteLog::Moment::present;
-  std::vector<NameId> references_;           // by term
-  std::vector<NameId> subjects_;             // by event
-  std::vector<Bool> bools_;                  // by symbol
-  std::vector<guard::NumberTerm> numbers_;   // by symbol
-  std::vector<std::uint32_t> writes_{0};     // by write: the last one of the log to its field
+  ShownTests::Part basis_;  // of the earlier pass
+  std::vector<Checkpoint> checkpoints_;
+  Sizes kept_;
+  std::size_t kept_events_ = 0;
+  JournaledVector<NameId> references_{journal_};          // by term
+  JournaledVector<NameId> subjects_{journal_};            // by event
+  JournaledVector<Bool> bools_{journal_};                 // by symbol
+  JournaledVector<guard::NumberTerm> numbers_{journal_};  // by symbol
+  JournaledVector<std::uint32_t> writes_{
+      journal_};                             // by write: the last one of the log to its field
   std::size_t first_part_ = guard::kAbsent;  // of the writes that the next `Element` stands for
-  std::pmr::monotonic_buffer_resource memory_;
-  std::pmr::unordered_map<guard::NodeRef, guard::Content, guard::NodeHash> images_{&memory_};
+  JournaledMap<guard::NodeRef, guard::Content, guard::NodeHash> images_{journal_};
   std::vector<guard::NodeRef> stack_;
 };
 

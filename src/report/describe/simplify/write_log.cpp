@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "describe/simplify/write_log.hpp"
 
-#include <algorithm>
-
 namespace heapsum::report {
 
-WriteLog::Place& WriteLog::state_of(NameId place) {
-  if (place >= places_.size()) places_.resize(2 * std::size_t{place});
-  return places_[place];
+WriteLog::Field WriteLog::field_of(NameId place) const {
+  const Field* field = fields_.find(names_[place].key.detail);
+  return field != nullptr ? *field : Field{};
 }
 
 guard::Formula WriteLog::hits(std::uint32_t w, NameId place) {
@@ -45,14 +43,14 @@ guard::Content WriteLog::read(NameId place, std::uint32_t last, Moment moment,
                               const guard::Content* traced) {
   // Most fields are never written.
   if (moment == Moment::present && this->last(place) == 0) return at_start(place, traced);
-  auto [content, after] = find(place, last, moment == Moment::present ? state_of(place) : Place{});
+  auto [content, after] = find(place, last, moment == Moment::present ? places_[place] : Place{});
   if (after > 0) {
-    Field& field = fields_[names_[place].key.detail];
-    field.read = std::max(field.read, after);
+    if (const Field field = field_of(place); field.read < after)
+      fields_.set(names_[place].key.detail, {field.last, after});
     content = names_.value(names_.like(names_[place], names_[place].key.base, after), traced);
   }
   if (!content) content = at_start(place, traced);
-  if (moment == Moment::present) state_of(place) = {content, size(), state_of(place).written};
+  if (moment == Moment::present) places_.set(place, {content, size(), places_[place].written});
   return *content;
 }
 
@@ -64,19 +62,20 @@ bool WriteLog::holds(NameId place, const guard::Content& value, const Place& kno
 }
 
 void WriteLog::write(NameId place, const guard::Content& value, std::size_t events) {
-  const Place known = state_of(place);
+  const Place known = places_[place];
   if (holds(place, value, known)) return;
-  Field& field = fields_[names_[place].key.detail];
+  Field field = field_of(place);
   if (known.written > field.read) {
-    writes_[known.written - 1].is_hidden = true;
+    writes_.edit(known.written - 1).is_hidden = true;
     while (field.last > 0 && (*this)[field.last].is_hidden) field.last = (*this)[field.last].before;
-    state_of(place) = {value, size()};
+    fields_.set(names_[place].key.detail, field);
+    places_.set(place, {value, size()});
     // The write may restore what the hidden one has overwritten.
     if (holds(place, value, {})) return;
   }
   writes_.push_back({place, value, field.last, events});
-  field.last = size();
-  state_of(place) = {value, size(), size()};
+  fields_.set(names_[place].key.detail, {size(), field.read});
+  places_.set(place, {value, size(), size()});
 }
 
 }  // namespace heapsum::report

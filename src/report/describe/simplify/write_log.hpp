@@ -3,7 +3,6 @@
 // takes the value of one that they show to hit. A write is left out if it changes nothing, or if a later one hides it.
 #pragma once
 
-#include <map>
 #include <optional>
 #include <vector>
 
@@ -24,14 +23,15 @@ class WriteLog {
   /// A read is of the present state, unless it is conditional or serves the picture of the heap.
   enum class Moment : std::uint8_t { present, other };
 
-  WriteLog(NameTable& names, const Ranges& ranges) : names_(names), ranges_(ranges) {}
+  WriteLog(NameTable& names, const Ranges& ranges, Journal& journal)
+      : names_(names), ranges_(ranges), writes_(journal), fields_(journal), places_(journal) {}
 
   /// Writes are numbered from 1.
   [[nodiscard]] const Write& operator[](std::uint32_t w) const { return writes_[w - 1]; }
   [[nodiscard]] std::uint32_t size() const { return static_cast<std::uint32_t>(writes_.size()); }
 
   /// Returns the last write to the field, of any object.
-  std::uint32_t last(NameId place) { return fields_[names_[place].key.detail].last; }
+  [[nodiscard]] std::uint32_t last(NameId place) const { return field_of(place).last; }
   void write(NameId place, const guard::Content& value, std::size_t events);
   /// Adds a write that no read is behind.
   void append(NameId place, const guard::Content& value) {
@@ -62,13 +62,13 @@ class WriteLog {
 
   Found find(NameId place, std::uint32_t last, const Place& known);
   bool holds(NameId place, const guard::Content& value, const Place& known);
-  Place& state_of(NameId place);
+  [[nodiscard]] Field field_of(NameId place) const;
 
   NameTable& names_;
   const Ranges& ranges_;
-  std::vector<Write> writes_;
-  std::map<std::uint32_t, Field> fields_;
-  std::vector<Place> places_;  // by name
+  JournaledVector<Write> writes_;
+  JournaledMap<std::uint32_t, Field> fields_;
+  JournaledTable<Place> places_;  // by name
 };
 
 }  // namespace heapsum::report

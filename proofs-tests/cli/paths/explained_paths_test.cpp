@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+// A path says what its reads behind writes mean, and shows an example in place of a long heap.
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include "tool_run.hpp"
+
+namespace heapsum::testing::explained_paths_test {
+namespace {
+
+ToolRun run_of(const std::string& body, std::vector<std::string> options = {}) {
+  const ScratchFile program(fmt::format(
+      "(((class N ([N next] [N prev] [int n]) ((static int m [N a] [N b] [int i] (begin (assume (a "
+      "!= null)) (assume (b != null)) {} 0))))) (N m))",
+      body));
+  options.insert(options.begin(), {"run", program.name()});
+  ToolRun run = heapsum(options);
+  run.out.erase(0, run.out.find('\n'));  // the name of the file
+  return run;
+}
+
+std::ptrdiff_t count_of(const ToolRun& run, const std::string& start) {
+  return std::ranges::count_if(lines_of(run.out),
+                               [&](const std::string& line) { return line.starts_with(start); });
+}
+
+const std::string kTransfer = "(a $ n := ((a $ n) - i)) (b $ n := ((b $ n) + i))";
+
+TEST(LateReads, AnAliasThatATestOfTheReadDecidesIsStated) {
+  const ToolRun run =
+      run_of("(assume (0 < i)) (assume (i <= (a $ n))) (var int old := (a $ n) in (begin " +
+             kTransfer + " (assert ((a $ n) < old))))");
+  EXPECT_TRUE(says(run, "b != a\n")) << run.out;
+  EXPECT_TRUE(says(run, "b = a\n")) << run.out;
+  EXPECT_FALSE(says(run, "@")) << run.out;
+}
+
+TEST(LateReads, AnAliasThatALaterTestOfOtherFieldsDecidesIsStated) {
+  const ToolRun run = run_of(
+      kTransfer + "(assume ((a $ next) = null)) (assume ((b $ next) != null))", {"--path", "1"});
+  EXPECT_TRUE(says(run, "b != a\n")) << run.out;
+  EXPECT_TRUE(says(run, "2 b.n := i + b.n\n")) << run.out;
+}
+
+TEST(LateReads, AReadBehindAnOpenAliasHasItsCases) {
+  const ToolRun run = run_of(kTransfer);
+  EXPECT_TRUE(says(run, "  where    b.n@1 = if b = a then a.n - i else b.n\n")) << run.out;
+}
+
+const std::string kRelink =
+    "(var N x := (a $ next) in (var N y := (b $ prev) in (begin (x $ prev := y) (y $ next := x) "
+    "(a $ next := b) (b $ prev := a))))";
+
+TEST(LongHeaps, GiveWayToAnInputWithoutAliasesAndItsFinalHeap) {
+  const ToolRun run = run_of(kRelink);
+  EXPECT_TRUE(says(run,
+                   "  heap     too long to show for all inputs; -v shows it\n"
+                   "  example  one input that takes this path\n"
+                   "           i: 0\n"
+                   "           a       N  next: a.next, prev: null, n: 0\n"
+                   "           b       N  next: null, prev: b.prev, n: 0\n"
+                   "           a.next  N  next: null, prev: null, n: 0\n"
+                   "           b.prev  N  next: null, prev: null, n: 0\n"
+                   "  final    the heap that it leaves; objects keep their names from the input\n"
+                   "           result: 0\n"
+                   "           a  N  next: b, prev: null, n: 0\n"
+                   "           b  N  next: null, prev: a, n: 0\n"))
+      << run.out;
+  const ToolRun verbose = run_of(kRelink, {"-v"});
+  EXPECT_FALSE(says(verbose, "example") || says(verbose, "too long")) << verbose.out;
+}
+
+TEST(LongHeaps, HaveExamplesOnTheFirstPathsAndOnAChosenOneWithAnyNumberOfThreads) {
+  std::string body = kRelink;
+  for (int bit = 1; bit < 256; bit *= 2) body += fmt::format("(if ((i & {}) = 0) 0 else 1)", bit);
+  const ToolRun run = run_of(body, {"-j", "1"});
+  EXPECT_EQ(count_of(run, "  heap     too long"), 256);
+  EXPECT_LE(count_of(run, "  example"), 100);
+  EXPECT_GT(count_of(run, "  example"), 90);
+  EXPECT_TRUE(says(run, "only the first 100 paths have an example; --path N"));
+  EXPECT_EQ(run_of(body, {"-j", "3"}).out, run.out);
+  EXPECT_EQ(count_of(run_of(body, {"--path", "200"}), "  example"), 1);
+}
+
+}  // namespace
+}  // namespace heapsum::testing::explained_paths_test
