@@ -65,6 +65,11 @@ TEST(SimplePaths, ATestBehindAWriteIsShownAsTheAliasThatItMeans) {
             (Texts{"a = this", "this.n := 2", "returned 0"}));
 }
 
+TEST(SimplePaths, ATestThatIsShownAsAnAliasDoesNotKeepAnOverwrittenWrite) {
+  EXPECT_EQ(returning("int", "(a $ n := 0) (assume (0 < (this $ n))) (a $ n := 1) 0"),
+            (Texts{"a != null", "a != this", "0 < this.n", "a.n := 1", "returned 0"}));
+}
+
 TEST(SimplePaths, ConstantsAreCollectedAlsoWithoutDeferredSets) {
   for (const Texts& options : {Texts{}, Texts{"--sets", "listed"}, Texts{"--mode", "lazier#"}}) {
     EXPECT_EQ(returning("int", "(assume ((-1 + i) = -1)) ((1 + j) - 3)", options),

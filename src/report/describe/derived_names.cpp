@@ -80,7 +80,9 @@ std::uint32_t Naming::number_of_write(const semantics::AccessPath& p) const {
 void Naming::explain(const semantics::AccessPath& late_read, std::string name) const {
   if (simple_ == nullptr || !explains_) return;
   std::vector<SimplePath::Case> cases = simple_->cases_of(late_read);
-  if (cases.empty()) return;
+  // Each case repeats about as much as the name, and a paragraph explains less than the legend does.
+  constexpr std::size_t kLongestCases = 128;
+  if (cases.empty() || (cases.size() + 1) * name.size() > kLongestCases) return;
   const auto meaning = [this, cases = std::move(cases)] {
     std::string shown;
     for (const auto& one : cases) {

@@ -196,20 +196,19 @@ Content NameTable::use(const Content& v) {
   return v;
 }
 
-Formula NameTable::use_atom(NameId atom, const Content* traced) {
-  uses_.set(atom, uses_[atom] + 1);
+Formula NameTable::atom_value(NameId atom, const Content* traced) {
   if (!names_[atom].value) names_.edit(atom).value = new_symbol(atom, traced);
   return std::get<Formula>(names_[atom].equal.value_or(*names_[atom].value));
 }
 
-Formula NameTable::same(NameId a, NameId b, const Content* traced) {
+Formula NameTable::equation(NameId a, NameId b, const Content* traced) {
   if (a == b) return guard::yes();
   if (is_simpler(a, b)) std::swap(a, b);
   if (names_[a].key.form == Name::Form::object) return guard::no();
   // An access path of the input leads to no allocated object.
   const bool are_plain = names_[a].is_plain && names_[b].is_plain;
   if (are_plain && is_allocated(b)) return guard::no();
-  return use_atom(
+  return atom_value(
       add({.key = {Name::Form::same, a, b}, .is_plain = are_plain, .hops = names_[a].hops}),
       traced);
 }
@@ -218,7 +217,7 @@ Formula NameTable::among(NameId a, guard::KindSet kinds, const Content* traced) 
   if (names_[a].kinds != guard::kNoKind)
     return guard::constant(view_.signature.kinds.overlap(names_[a].kinds, kinds));
   // Which kinds the atom lists depends on the tests before it, so it keeps its place among them.
-  return use_atom(add({.key = {Name::Form::among, a, kinds}, .is_plain = false}), traced);
+  return atom_value(add({.key = {Name::Form::among, a, kinds}, .is_plain = false}), traced);
 }
 
 bool NameTable::is_simpler(NameId a, NameId b) const {

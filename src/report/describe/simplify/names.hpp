@@ -88,7 +88,11 @@ class NameTable {
   [[nodiscard]] std::uint32_t uses(NameId id) const { return uses_[id]; }
 
   /// Both are the simplest names of their references.
-  guard::Formula same(NameId a, NameId b, const guard::Content* traced = nullptr);
+  guard::Formula equation(NameId a, NameId b, const guard::Content* traced = nullptr);
+  /// The same, and notes that the printed path depends on it.
+  guard::Formula same(NameId a, NameId b, const guard::Content* traced = nullptr) {
+    return std::get<guard::Formula>(use(equation(a, b, traced)));
+  }
   guard::Formula among(NameId a, guard::KindSet kinds, const guard::Content* traced = nullptr);
   [[nodiscard]] bool is_simpler(NameId a, NameId b) const;
   void equate(NameId id, const guard::Content& simpler) { names_.edit(id).equal = simpler; }
@@ -130,7 +134,7 @@ class NameTable {
   [[nodiscard]] NameId find(const guard::Content& v) const;
   void carry(const NameTable& from, NameId id);
   NameId read(const Name::Key& key, syntax::ClassId owner, syntax::FieldSlot slot);
-  guard::Formula use_atom(NameId atom, const guard::Content* traced);
+  guard::Formula atom_value(NameId atom, const guard::Content* traced);
   guard::Content new_symbol(NameId id, const guard::Content* traced);
 
   const syntax::Program& program_;

@@ -65,10 +65,21 @@ ShownTests::Test ShownTests::carried(const NameTable& from, const Test& fact) {
   return test;
 }
 
-void ShownTests::add(const Test& test) {
-  if (test.formula.is_true() || ranges_.was_added(test.formula)) return;
-  if (!split(test)) add_unsplit(test);
+std::optional<NameId> ShownTests::add(const Test& test) {
+  if (test.formula.is_true() || ranges_.was_added(test.formula)) return std::nullopt;
+  const std::optional<NameId> read = split(test);
+  if (!read) add_unsplit(test);
+  // Another line or a part of this test may still have the read.
+  const bool is_gone = read && names_.uses(*read) <= 1 && is_operand(*read, test.formula);
+  is_late_ |= read && !is_gone;
   note_if_late(test.event);
+  return is_gone ? read : std::nullopt;
+}
+
+bool ShownTests::is_operand(NameId read, Formula atom) const {
+  const guard::FormulaNode n = terms_.node(atom);
+  return !guard::compares(n.kind) || names_.name_of(n.left) == read ||
+         names_.name_of(n.right) == read;
 }
 
 void ShownTests::add_unsplit(const Test& test) {
@@ -231,20 +242,20 @@ std::vector<guard::Cell<Content>> ShownTests::cases_of(NameId read) {
 }
 
 /// A read behind a few writes has a case for each, and one for the start. If the test holds in only one of these cases, it is
-/// shown as the aliases of that case: behind `b.f := 0`, the test `a.f@1 > 0` is `a != b` and `a.f > 0`.
-bool ShownTests::split(const Test& test) {
+/// shown as the aliases of that case: behind `b.f := 0`, the test `a.f@1 > 0` is `a != b` and `a.f > 0`. Returns the read then.
+std::optional<NameId> ShownTests::split(const Test& test) {
   const auto read = late_read_in(test.formula);
-  if (!read || names_[*read].equal || !is_shown(*read)) return false;
+  if (!read || names_[*read].equal || !is_shown(*read)) return std::nullopt;
   const std::vector<guard::Cell<Content>> cases = cases_of(*read);
   std::optional<std::size_t> taken;
   Formula rest;
   for (std::size_t i = 0; i < cases.size(); ++i) {
     const Formula holds = replaced(test.formula, *read, cases[i].value);
     if (holds.is_false()) continue;
-    if (std::exchange(taken, i)) return false;
+    if (std::exchange(taken, i)) return std::nullopt;
     rest = holds;
   }
-  if (!taken) return false;
+  if (!taken) return std::nullopt;
   const auto& [hit, value] = cases[*taken];
   for (std::size_t i = 0; i < *taken; ++i)
     show({test.event, std::get<Formula>(names_.simplest(!cases[i].guard))});
@@ -252,8 +263,7 @@ bool ShownTests::split(const Test& test) {
   show({test.event, hit});
   show({test.event, rest, is_left ? std::get<NameId>(value) : test.left});
   if (names_.name_of(names_.simplest(value)) != read) names_.equate(*read, value);
-  is_late_ = true;
-  return true;
+  return read;
 }
 
 }  // namespace heapsum::report

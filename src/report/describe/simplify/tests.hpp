@@ -44,7 +44,8 @@ class ShownTests {
 
   /// Begins with the facts of the late part of an earlier pass over the same path.
   void add_facts_of(const ShownTests& earlier);
-  void add(const Test& test);
+  /// Returns a read behind a write that only this test had, if the shown tests do without it.
+  std::optional<NameId> add(const Test& test);
   /// Adds an equation or a difference of plain names that the tests imply.
   void add_alias(const Test& fact);
   /// Returns a read behind a write, if the atom has one near its top.
@@ -73,7 +74,8 @@ class ShownTests {
   void equate(NameId id, const guard::Content& simpler, const Test& fact);
   [[nodiscard]] bool is_shown(NameId id) const;
 
-  bool split(const Test& test);
+  std::optional<NameId> split(const Test& test);
+  [[nodiscard]] bool is_operand(NameId read, guard::Formula atom) const;
   [[nodiscard]] std::optional<NameId> late_read_in(guard::NumberTerm t, int depth) const;
   guard::Formula replaced(guard::Formula f, NameId read, const guard::Content& by);
   guard::NumberTerm replaced(guard::NumberTerm t, NameId read, guard::NumberTerm by, int depth);

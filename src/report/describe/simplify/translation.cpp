@@ -91,7 +91,9 @@ bool Translation::note_late_read(const Content& v) {
   if (!id || names[*id].key.after == 0 || moment_ != WriteLog::Moment::present ||
       late_reads.contains(*id))
     return false;
-  late_reads.set(*id, tests.cases_of(*id));
+  const auto& cases = late_reads.set(*id, tests.cases_of(*id));
+  for (std::size_t i = 1; i < cases.size(); ++i)
+    names.use(cases[i].guard);  // the log has used the first
   return true;
 }
 
@@ -185,7 +187,11 @@ void Translation::add_test(std::size_t event) {
   ShownTests::Test test{event, std::get<Formula>(value(Content(e.added)))};
   if (e.kind == semantics::Event::Kind::equality || e.kind == semantics::Event::Kind::null_check)
     test.left = subjects_.back();
-  tests.add(test);
+  const std::optional<NameId> gone = tests.add(test);
+  if (gone && terms_.node(e.added).kind != guard::FormulaKind::conjunction) {
+    images_.set({false, e.added.node()}, guard::constant(!e.added.negated()));
+    log.forget(*gone);
+  }
   if (is_decision(e)) add_holders(event);
   if (aliases_ && link_ < view_.links.size())
     add_decided_aliases(event, tests.late_read_in(test.formula) ? OpenAliases::Test::of_late_read
@@ -219,7 +225,8 @@ void Translation::add_decided_aliases(std::size_t event, OpenAliases::Test test)
     const NameId a = names.simplest(references_[pair.read]);
     const NameId b = names.simplest(references_[pair.written]);
     // A difference between names behind writes would be no easier to read than the test.
-    const Formula same = names[a].is_plain && names[b].is_plain ? names.same(a, b) : guard::no();
+    const Formula same =
+        names[a].is_plain && names[b].is_plain ? names.equation(a, b) : guard::no();
     if (!same.is_constant()) {
       const bool is_last = link_ + 1 == view_.links.size();
       const auto is_same =

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "describe/simplify/write_log.hpp"
 
+#include <algorithm>
+
 namespace heapsum::report {
 
 WriteLog::Field WriteLog::field_of(NameId place) const {
@@ -19,7 +21,7 @@ guard::Formula WriteLog::hits(std::uint32_t w, NameId place) {
         ranges_.value(terms.less(b.index, a.index)) == true)
       return guard::no();
   }
-  return terms.both(is_index, names_.same(names_.simplest(a.base), names_.simplest(b.base)));
+  return terms.both(is_index, names_.equation(names_.simplest(a.base), names_.simplest(b.base)));
 }
 
 WriteLog::Found WriteLog::find(NameId place, std::uint32_t last, const Place& known) {
@@ -29,7 +31,11 @@ WriteLog::Found WriteLog::find(NameId place, std::uint32_t last, const Place& kn
     if ((*this)[w].is_hidden) continue;
     const guard::Formula hit = hits(w, place);
     if (hit.is_true()) return {(*this)[w].value};
-    if (!hit.is_false() || ++skipped > kMostSkipped) return {.after = w};
+    if (hit.is_false() && ++skipped <= kMostSkipped) continue;
+    // A later fact about the two holders would make this simpler.
+    names_.same(names_.simplest(names_[(*this)[w].place].key.base),
+                names_.simplest(names_[place].key.base));
+    return {.after = w};
   }
   return {known.content};
 }
@@ -45,13 +51,26 @@ guard::Content WriteLog::read(NameId place, std::uint32_t last, Moment moment,
   if (moment == Moment::present && this->last(place) == 0) return at_start(place, traced);
   auto [content, after] = find(place, last, moment == Moment::present ? places_[place] : Place{});
   if (after > 0) {
-    if (const Field field = field_of(place); field.read < after)
-      fields_.set(names_[place].key.detail, {field.last, after});
-    content = names_.value(names_.like(names_[place], names_[place].key.base, after), traced);
+    const NameId late = names_.like(names_[place], names_[place].key.base, after);
+    note_reader(late);
+    content = names_.value(late, traced);
   }
   if (!content) content = at_start(place, traced);
   if (moment == Moment::present) places_.set(place, {content, size(), places_[place].written});
   return *content;
+}
+
+void WriteLog::note_reader(NameId read) {
+  Field field = field_of(read);
+  const std::uint32_t after = names_[read].key.after;
+  field.only_reader = field.read < after ? read : NameTable::kNull;
+  field.read_before = std::exchange(field.read, std::max(field.read, after));
+  fields_.set(names_[read].key.detail, field);
+}
+
+void WriteLog::forget(NameId read) {
+  if (const Field field = field_of(read); field.only_reader == read)
+    fields_.set(names_[read].key.detail, {field.last, field.read_before});
 }
 
 bool WriteLog::holds(NameId place, const guard::Content& value, const Place& known) {
@@ -74,7 +93,8 @@ void WriteLog::write(NameId place, const guard::Content& value, std::size_t even
     if (holds(place, value, {})) return;
   }
   writes_.push_back({place, value, field.last, events});
-  fields_.set(names_[place].key.detail, {size(), field.read});
+  field.last = size();
+  fields_.set(names_[place].key.detail, field);
   places_.set(place, {value, size(), size()});
 }
 

@@ -40,6 +40,8 @@ class WriteLog {
   /// The writes after `last` are known to miss the place.
   guard::Content read(NameId place, std::uint32_t last, Moment moment,
                       const guard::Content* traced);
+  /// The path will not show this read behind a write, so later writes may hide the ones before it.
+  void forget(NameId read);
   /// Returns the condition that the write is to the place.
   guard::Formula hits(std::uint32_t w, NameId place);
   guard::Content at_start(NameId place, const guard::Content* traced = nullptr);
@@ -48,6 +50,9 @@ class WriteLog {
   struct Field {
     std::uint32_t last = 0;
     std::uint32_t read = 0;  // the last write that a name has behind its `@`
+    NameId only_reader =
+        NameTable::kNull;           // the newest such name, if no other is behind that write
+    std::uint32_t read_before = 0;  // by the others
   };
   struct Place {
     std::optional<guard::Content> content{};
@@ -61,6 +66,7 @@ class WriteLog {
   };
 
   Found find(NameId place, std::uint32_t last, const Place& known);
+  void note_reader(NameId read);
   bool holds(NameId place, const guard::Content& value, const Place& known);
   [[nodiscard]] Field field_of(NameId place) const;
 
