@@ -42,6 +42,13 @@ TEST(LateReads, AnAliasThatALaterTestOfOtherFieldsDecidesIsStated) {
   EXPECT_TRUE(says(run, "2 b.n := i + b.n\n")) << run.out;
 }
 
+TEST(LateReads, AnAliasThatOnlyKForcesIsNotStatedAsATest) {
+  const ToolRun run =
+      heapsum({"run", "examples/lists/reverse.javalite", "--k", "2", "--path", "4"});
+  EXPECT_TRUE(says(run, "path 4  returned this.head.next.next\n")) << run.out;
+  EXPECT_TRUE(says(run, "--k forces an alias")) << run.out;
+}
+
 TEST(LateReads, AReadBehindAnOpenAliasHasItsCases) {
   const ToolRun run = run_of(kTransfer);
   EXPECT_TRUE(says(run, "  where    b.n@1 = if b = a then a.n - i else b.n\n")) << run.out;

@@ -9,6 +9,11 @@ namespace {
 /// A test of the read itself is the likeliest to decide an alias, so other tests may use only a part of the queries.
 constexpr std::uint32_t kMostAliasQueries = 24, kMostQueriesOfOtherTests = 8;
 
+/// An equation that only a bound forces would read as if the path needed it.
+bool may_force_alias(const guard::TraceView& view) {
+  return view.of_term.back().deepest > view.signature.k || !view.signature.scopes.empty();
+}
+
 }  // namespace
 
 void OpenAliases::add(const guard::Place& read) {
@@ -42,6 +47,7 @@ std::optional<bool> OpenAliases::decide(Pair pair, std::shared_ptr<guard::TraceL
   std::optional<bool> is_same;
   oracle_.set_reporting(true);
   for (const Fact::Form form : {Fact::Form::same, Fact::Form::apart}) {
+    if (form == Fact::Form::apart && may_force_alias(oracle_.view())) break;
     if (is_same || queries_.edit()++ >= kMostAliasQueries) break;
     const guard::Answer answer =
         oracle_.admits(trace, std::array{Fact{form, pair.read, pair.written}});
