@@ -31,6 +31,16 @@ ToolRun on_cells(const std::string& command, const std::string& entry) {
       other.count = n;
       assert count <= n;
     }
+    enum Colour { RED, BLACK }
+    Integer limit;
+    Colour colour;
+    int paint(Cell other, int n) {
+      if (other == null) return 0;
+      limit = n + 1000;
+      colour = Colour.RED;
+      count = n;
+      return other.count;
+    }
     void raise(Cell other) {
       if (other == null) return;
       other.count++;
@@ -58,6 +68,19 @@ TEST(SimpleJavaPaths, ShowAWriteAtASymbolicIndexAsThatWrite) {
   const ToolRun run = on_cells("run", "spread");
   EXPECT_TRUE(says(run, "new Cell[] #1[3 & this.next.count] := this.next\n")) << run.out;
   EXPECT_FALSE(says(run, " then ")) << run.out;
+}
+
+TEST(SimpleJavaPaths, NumberOnlyTheWritesThatTheyShow) {
+  HS_NEEDS_JDK();
+  const ToolRun run = on_cells("run", "paint");
+  EXPECT_TRUE(says(run,
+                   "returned other.count@3\n"
+                   "  when     other != null\n"
+                   "  writes   1 this.limit := n + 1000\n"
+                   "           2 this.colour := Colour.RED\n"
+                   "           3 this.count := n\n"
+                   "  where    other.count@3 = if other = this then n else other.count\n"))
+      << run.out;
 }
 
 TEST(SimpleJavaPaths, OfADefectNameTheAliasOrExplainTheWriteApart) {

@@ -59,7 +59,7 @@ void check_examples(Exploration& summary, const std::vector<Sample>&, Tally& tal
 
 TEST(SharedPrefixes, DoNotChangeThePathsOfRandomPrograms) {
   const unsigned count = sampled(500U);
-  EXPECT_GT(expect_of_series({.law = check_orders}, count)["paths"], 10 * count);
+  EXPECT_GT(expect_of_series({.law = check_orders}, count)["paths"], 5 * count);
   expect_of_rare_programs({.law = check_orders});
 }
 

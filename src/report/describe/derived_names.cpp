@@ -170,6 +170,8 @@ std::optional<PathLog::Write> Naming::assignment(std::uint32_t w,
   if (internals_shown_ != internals || source_.field_name(place->owner, place->field).empty())
     return std::nullopt;
   std::string right = value(v);
+  // An enum constant is named after the static field that gets it.
+  if (place->base->statics && right == left) return std::nullopt;
   words_.shown_writes.push_back(w);
   return PathLog::Write{static_cast<std::uint32_t>(words_.shown_writes.size()),
                         {std::move(left), std::move(right)}};
