@@ -37,7 +37,7 @@ TEST(LateReads, AnAliasThatATestOfTheReadDecidesIsStated) {
 
 TEST(LateReads, AnAliasThatALaterTestOfOtherFieldsDecidesIsStated) {
   const ToolRun run = run_of(
-      kTransfer + "(assume ((a $ next) = null)) (assume ((b $ next) != null))", {"--path", "1"});
+      kTransfer + "(assume ((a $ next) = null)) (assume ((b $ next) != null))", {"--path", "5"});
   EXPECT_TRUE(says(run, "b != a\n")) << run.out;
   EXPECT_TRUE(says(run, "2 b.n := i + b.n\n")) << run.out;
 }
