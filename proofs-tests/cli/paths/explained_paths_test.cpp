@@ -36,10 +36,14 @@ TEST(LateReads, AnAliasThatATestOfTheReadDecidesIsStated) {
 }
 
 TEST(LateReads, AnAliasThatALaterTestOfOtherFieldsDecidesIsStated) {
-  const ToolRun run = run_of(
-      kTransfer + "(assume ((a $ next) = null)) (assume ((b $ next) != null))", {"--path", "5"});
-  EXPECT_TRUE(says(run, "b != a\n")) << run.out;
-  EXPECT_TRUE(says(run, "2 b.n := i + b.n\n")) << run.out;
+  const ToolRun run =
+      run_of(kTransfer + "(assume ((a $ next) = null)) (assume ((b $ next) != null))");
+  EXPECT_TRUE(says(run,
+                   "           b.next != null\n"
+                   "           b != a\n"
+                   "  writes   1 a.n := a.n - i\n"
+                   "           2 b.n := i + b.n\n"))
+      << run.out;
 }
 
 TEST(LateReads, AnAliasThatOnlyKForcesIsNotStatedAsATest) {
@@ -82,8 +86,9 @@ TEST(LongHeaps, HaveExamplesOnTheFirstPathsAndOnAChosenOneWithAnyNumberOfThreads
   for (int bit = 1; bit < 256; bit *= 2) body += fmt::format("(if ((i & {}) = 0) 0 else 1)", bit);
   const ToolRun run = run_of(body, {"-j", "1"});
   EXPECT_EQ(count_of(run, "  heap     too long"), 256);
-  EXPECT_LE(count_of(run, "  example"), 100);
+  const std::string first_paths = run.out.substr(0, run.out.find("path 101 "));
   EXPECT_GT(count_of(run, "  example"), 90);
+  EXPECT_EQ(run.out.find("  example", first_paths.size()), std::string::npos);
   EXPECT_TRUE(says(run, "only the first 100 paths have an example; --path N"));
   EXPECT_EQ(run_of(body, {"-j", "3"}).out, run.out);
   EXPECT_EQ(count_of(run_of(body, {"--path", "200"}), "  example"), 1);
