@@ -316,6 +316,9 @@ NumberTerm Translation::rebuilt(NumberTerm t) {
   Formula condition = image(n.condition);
   if (const auto known = ranges.value(condition)) condition = guard::constant(*known);
   const NumberTerm left = image(n.left), right = image(n.right);
+  // A test may reach an operand through this term without using it again, and its equation is then late.
+  names.use(left);
+  names.use(right);
   if (condition != n.condition || left != n.left || right != n.right)
     t = guard::rebuilt(terms_, n, condition, {left, right});
   if (n.kind == guard::NumberKind::if_then_else)
