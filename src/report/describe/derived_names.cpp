@@ -14,8 +14,8 @@ namespace heapsum::report {
 
 Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
   using semantics::Derivation;
-  constexpr std::size_t kLongestName = 72, kLongestRepeatedName = 16;
-  const SimplePath::Holder* holder = simple_ != nullptr ? simple_->holder_of(p) : nullptr;
+  constexpr std::size_t kLongestName = 72, kLongestHeldName = 16;
+  const Holder* holder = simple_ != nullptr ? simple_->holder_of(p) : nullptr;
   const std::string stem = holder != nullptr ? holder->stem : "r";
   const auto name = [&](semantics::Location l) { return operand(semantics::Reference(l)); };
   const auto plain = [](std::string text) { return PathText{std::move(text), {}, 0}; };
@@ -30,7 +30,7 @@ Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
                             hop && std::holds_alternative<PathText>(*hop))
                           return std::get<PathText>(*hop);
 
-                        return plain(fmt::format("{}[{}]", text(paths_.at(p.base.get())),
+                        return plain(fmt::format("{}[{}]", text(words_.paths.at(p.base.get())),
                                                  index_text(index.term)));
                       },
                       [&](const Derivation::Select& select) {
@@ -54,19 +54,45 @@ Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
                       }},
                 p.derivation->form);
   if (!p.base) return made;
-  const bool is_base_late = paths_.at(p.base.get()).is_late,
-             is_late = p.derivation && p.derivation->after > 0 && !values_->is_inside_value(p);
-  if (is_late)
-    made = {fmt::format("{}@{}", text(made), p.derivation->after), {}, 0, made.visibility};
-  has_late_names_ |= is_late;
-  const bool is_long =
-      (is_late && is_base_late) || made.start.size() > kLongestName ||
-      (holder != nullptr && holder->is_repeated && text(made).size() > kLongestRepeatedName);
+  const std::uint32_t after = number_of_write(p);
+  const bool is_base_late = words_.paths.at(p.base.get()).is_late, is_late = after > 0;
+  if (is_late) made = {fmt::format("{}@{}", text(made), after), {}, 0, made.visibility};
+  if (is_late && made.visibility == Visibility::shown) explain(p, text(made));
+  if (is_late && !has_late_names()) words_.has_late_names.edit() = true;
+  const bool is_long = (is_late && is_base_late) || made.start.size() > kLongestName ||
+                       (holder != nullptr && text(made).size() > kLongestHeldName);
   if (is_long && &p != assigned_ && made.visibility == Visibility::shown &&
       syntax::field(program_, p.owner, p.field).type.resolved.is_reference())
     made = plain(define(stem, [whole = text(made)] { return whole; }));
   made.is_late = is_late || is_base_late;
   return made;
+}
+
+/// Returns the last shown write that the read is behind, or 0.
+std::uint32_t Naming::number_of_write(const semantics::AccessPath& p) const {
+  if (!p.derivation || p.derivation->after == 0 || values_->is_inside_value(p)) return 0;
+  if (simple_ == nullptr) return p.derivation->after;
+  const std::vector<std::uint32_t>& shown = words_.shown_writes.all();
+  return static_cast<std::uint32_t>(std::ranges::upper_bound(shown, p.derivation->after) -
+                                    shown.begin());
+}
+
+void Naming::explain(const semantics::AccessPath& late_read, std::string name) const {
+  if (simple_ == nullptr || !explains_) return;
+  std::vector<SimplePath::Case> cases = simple_->cases_of(late_read);
+  // Each case repeats about as much as the name, and a paragraph explains less than the legend does.
+  constexpr std::size_t kLongestCases = 128;
+  if (cases.empty() || (cases.size() + 1) * name.size() > kLongestCases) return;
+  const auto meaning = [this, cases = std::move(cases)] {
+    std::string shown;
+    for (const auto& one : cases) {
+      if (&one != &cases.back()) shown += "if " + formula(one.guard) + " then ";
+      shown += value(one.value);
+      if (&one != &cases.back()) shown += " else ";
+    }
+    return shown;
+  };
+  unworded_.push_back({std::move(name), meaning, true});
 }
 
 std::string Naming::index_text(guard::NumberTerm index) const {
@@ -90,37 +116,39 @@ std::string Naming::select_text(const std::vector<guard::Cell<semantics::Locatio
 
 std::string Naming::define(const std::string& stem, std::function<std::string()> meaning) const {
   const std::vector<std::string>& taken = program_[program_.entry].local_names;
+  std::size_t number = words_.last_numbers.contains(stem) ? words_.last_numbers.at(stem) : 0;
   std::string name;
   do {
-    name = fmt::format("{}{}", stem, ++short_names_[stem]);
+    name = stem + std::to_string(++number);
   } while (std::ranges::count(taken, name) > 0);
-  definitions_.emplace_back(name, std::move(meaning));
+  words_.last_numbers.set(stem, number);
+  unworded_.push_back({name, std::move(meaning)});
   return name;
 }
 
 std::string Naming::short_name(guard::Formula f) const {
   const guard::Formula positive = f.negated() ? !f : f;
-  std::string& name = named_nodes_[{false, f.node()}];
-  if (name.empty())
-    name = define("c", [this, positive] {
-      defined_ = positive;
-      std::string meaning = formula(positive);
-      defined_ = {};
-      return meaning;
-    });
-  return f.negated() ? "not " + name : name;
+  const auto meaning = [this, positive] {
+    defined_ = positive;
+    std::string shown = formula(positive);
+    defined_ = {};
+    return shown;
+  };
+  const guard::NodeRef node{false, f.node()};
+  if (!words_.named_nodes.contains(node)) words_.named_nodes.set(node, define("c", meaning));
+  return (f.negated() ? "not " : "") + words_.named_nodes.at(node);
 }
 
 std::string Naming::short_name(guard::NumberTerm t) const {
-  std::string& name = named_nodes_[{true, t.node()}];
-  if (name.empty())
-    name = define(is_held(t) ? simple_->holder_of(t)->stem : "n", [this, t] {
-      defined_number_ = t;
-      std::string meaning = as_it_is(t);
-      defined_number_ = {};
-      return meaning;
-    });
-  return name;
+  const auto meaning = [this, t] {
+    defined_number_ = t;
+    std::string shown = as_it_is(t);
+    defined_number_ = {};
+    return shown;
+  };
+  if (const std::string* name = words_.named_nodes.find({true, t.node()})) return *name;
+  return words_.named_nodes.set({true, t.node()},
+                                define(is_held(t) ? simple_->holder_of(t)->stem : "n", meaning));
 }
 
 bool Naming::is_held(guard::NumberTerm t) const {
@@ -132,15 +160,21 @@ void Naming::share(std::span<const guard::Formula> parts) {
     if (terms_.node(f).kind == guard::FormulaKind::conjunction) shared_.insert(f.node());
 }
 
-std::optional<Equation> Naming::assignment(const semantics::AccessPathPtr& place,
-                                           const semantics::Value& v) const {
+std::optional<PathLog::Write> Naming::assignment(std::uint32_t w,
+                                                 const semantics::AccessPathPtr& place,
+                                                 const semantics::Value& v) {
   if (values_->is_inside_value(*place)) return std::nullopt;
   assigned_ = place.get();
   const std::size_t internals = internals_shown_;
   std::string left = path(place);
   if (internals_shown_ != internals || source_.field_name(place->owner, place->field).empty())
     return std::nullopt;
-  return Equation{std::move(left), value(v)};
+  std::string right = value(v);
+  // An enum constant is named after the static field that gets it.
+  if (place->base->statics && right == left) return std::nullopt;
+  words_.shown_writes.push_back(w);
+  return PathLog::Write{static_cast<std::uint32_t>(words_.shown_writes.size()),
+                        {std::move(left), std::move(right)}};
 }
 
 std::string Naming::value(const semantics::Value& v) const {
@@ -149,14 +183,25 @@ std::string Naming::value(const semantics::Value& v) const {
   return as_it_is(std::get<guard::NumberTerm>(v));
 }
 
-std::vector<Equation> Naming::definitions() const {
-  std::vector<Equation> all;
-  // A meaning may add further definitions.
-  while (all.size() < definitions_.size()) {
-    const auto [name, meaning] = definitions_[all.size()];
-    all.push_back({name, meaning()});
-  }
-  return all;
+void Naming::word_meanings() const {
+  // A meaning may add further names.
+  while (!unworded_.empty())
+    for (Unworded& next : std::exchange(unworded_, {})) {
+      std::string meaning = next.meaning();
+      (next.is_late_read ? words_.late_reads : words_.definitions)
+          .push_back({std::move(next.name), std::move(meaning)});
+    }
+}
+
+const std::vector<Equation>& Naming::definitions() const {
+  word_meanings();
+  return words_.definitions.all();
+}
+
+std::vector<Equation> Naming::take_late_reads() {
+  word_meanings();
+  explains_ = false;
+  return words_.late_reads.all();
 }
 
 }  // namespace heapsum::report

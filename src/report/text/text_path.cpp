@@ -20,6 +20,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/report/check.hpp>
+#include <heapsum/report/deferred.hpp>
 
 namespace heapsum::report {
 
@@ -30,7 +31,9 @@ constexpr std::size_t kWidestName = 32;  // wider object names push their row to
 constexpr std::size_t kNarrowest = 40;   // what a guard gets even far to the right
 constexpr std::string_view kBeforeSeveral = " one of ";
 
-std::string label(std::string_view name) { return padded(fmt::format("  {}", name), kIndent); }
+std::string label(std::string_view name) {
+  return std::string("  ").append(name).append(kIndent - 2 - name.size(), ' ');
+}
 
 /// Text that begins with a label and goes on under its own first column.
 class Block {
@@ -48,10 +51,11 @@ class Block {
   }
   /// Breaks the text into lines, of which all but the first have the margin.
   void lines(std::string_view text, std::size_t margin) {
-    const std::size_t width = kLineWidth - kIndent - margin;
-    if (is_one_line(text, width)) return line(text);
-    const std::vector<std::string> all = wrapped(text, width);
-    for (const std::string& part : all) line(part, &part == all.data() ? 0 : margin);
+    wrap(text, kLineWidth - kIndent - margin,
+         [this, margin = static_cast<unsigned>(margin),
+          is_first = true](std::string_view part) mutable {
+           line(part, std::exchange(is_first, false) ? 0 : margin);
+         });
   }
 
  private:
@@ -150,16 +154,15 @@ void write_roots(const PathFinding& path, const TextStyle& style, const Ink& ink
     if (style.verbose || !field.is_blank) write_root(field, style, statics);
 }
 
-void write_heap(const PathFinding& path, const TextStyle& style, const Ink& ink, std::string& out) {
+void write_objects(const HeapPicture& heap, const TextStyle& style, const Ink& ink, Block& block) {
   std::size_t names = 0, classes = 0;
-  for (const ObjectPicture& object : path.heap.objects) {
+  for (const ObjectPicture& object : heap.objects) {
     if (object.fields.empty()) continue;
     names = std::max(names, std::min(columns(object.name), kWidestName));
     classes = std::max(classes, columns(object.of));
   }
   const std::size_t margin = names + classes + 4;
-  Block block("heap", ink, out);
-  for (const ObjectPicture& object : path.heap.objects) {
+  for (const ObjectPicture& object : heap.objects) {
     const std::size_t room = kLineWidth - std::min(kLineWidth - kNarrowest, kIndent + margin);
     std::string start =
         fmt::format("{}  {}  ", ink.name(padded(object.name, names)), padded(object.of, classes));
@@ -168,6 +171,29 @@ void write_heap(const PathFinding& path, const TextStyle& style, const Ink& ink,
       start.assign(margin, ' ');
     }
   }
+}
+
+/// The parameters keep their values, so only the first picture of an example has them.
+std::string example_text(const PathExample& example, const TextStyle& style, const Ink& ink) {
+  std::string out;
+  const auto write_heap = [&](const HeapPicture& heap, Block& block) {
+    for (const FieldPicture& field : heap.statics)
+      if (!field.is_blank) write_root(field, style, block);
+    write_objects(heap, style, ink, block);
+  };
+  Block before("example", ink, out);
+  before.line("one input that takes this path");
+  for (const FieldPicture& root : example.before.roots) write_root(root, style, before);
+  write_heap(example.before, before);
+  Block after("final", ink, out);
+  const bool is_unchanged = example.before.objects == example.after.objects &&
+                            example.before.statics == example.after.statics;
+  after.line(is_unchanged ? "the heap of that input is unchanged"
+                          : "the heap that it leaves; objects keep their names from the input");
+  if (example.after.roots.size() > example.before.roots.size())
+    write_root(example.after.roots.back(), style, after);
+  if (!is_unchanged) write_heap(example.after, after);
+  return out;
 }
 
 std::string result_text(const PathFinding& path) {
@@ -244,24 +270,22 @@ void write_decisions(const std::vector<Decision>& decisions, const Ink& ink, std
                            place_text(d.where)));
 }
 
-void write_lines(Block block, const std::vector<std::string>& texts) {
-  for (const std::string& text : texts) block.lines(text, 4);
+void append(std::string& text, const PathLog::Write& write) {
+  text.append(std::to_string(write.number)) += ' ';
+  text.append(write.assignment.left).append(" := ").append(write.assignment.right);
 }
 
-/// Beside the writes, a heap is worth its lines only if they are few.
-bool is_short(const HeapPicture& heap) {
-  constexpr std::size_t kMostObjects = 8, kMostGuards = 6, kWidestGuard = 60;
-  std::size_t guards = 0, longest = 0;
-  const auto count = [&](const FieldPicture& field) {
-    for (const Case& c : field.cases) {
-      if (field.has_plain_guards || c.guard.empty()) continue;
-      ++guards;
-      longest = std::max(longest, c.guard.size());
-    }
-  };
-  std::ranges::for_each(heap.statics, count);
-  for (const ObjectPicture& object : heap.objects) std::ranges::for_each(object.fields, count);
-  return heap.objects.size() <= kMostObjects && guards <= kMostGuards && longest <= kWidestGuard;
+void append(std::string& text, const Equation& equation) {
+  text.append(equation.left).append(" = ").append(equation.right);
+}
+
+void write_lines(Block& block, const auto& entries) {
+  std::string text;
+  for (const auto& entry : entries) {
+    text.clear();
+    append(text, entry);
+    block.lines(text, 4);
+  }
 }
 
 /// More than people read.
@@ -296,23 +320,18 @@ std::string place_text(const PlaceInSource& where) {
 std::vector<std::string> write_texts(const PathLog& log) {
   std::vector<std::string> all;
   all.reserve(log.writes.size());
-  for (const auto& [number, assignment] : log.writes)
-    all.push_back(fmt::format("{} {} := {}", number, assignment.left, assignment.right));
+  for (const PathLog::Write& write : log.writes) append(all.emplace_back(), write);
   return all;
 }
 
 std::vector<std::string> definition_texts(std::span<const Equation> definitions) {
   std::vector<std::string> all;
-  for (const auto& [name, meaning] : definitions) all.push_back(name + " = " + meaning);
+  for (const Equation& definition : definitions) append(all.emplace_back(), definition);
   return all;
 }
 
 bool shows_heap(const PathFinding& path, const TextStyle& style) {
-  if (path.log && !style.verbose &&
-      (path.log->definitions.size() > path.log->definitions_of_path || !is_short(path.heap)))
-    return false;
-  return style.verbose ||
-         (path.outcome != OutcomeKind::cut && path.outcome != OutcomeKind::excluded);
+  return style.verbose || (is_complete(path.outcome) && !has_long_heap(path));
 }
 
 RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
@@ -320,7 +339,7 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
   const Ink ink(style.color);
   const std::string title = ink.bold(kTitle);
   std::string out;
-  out.reserve(kLineWidth * path.condition.size());
+  out.reserve(kLineWidth * (path.condition.size() + (path.log ? path.log->writes.size() : 0)));
   out.append("\n").append(title).append("  ").append(outcome_text(path, ink)) += '\n';
   if (!path.certain)
     out += ink.warning("  depends on a query that the solver could not decide") + '\n';
@@ -329,23 +348,31 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
   write_conditions(path, when);
   if (path.log) {
     const std::span<const Equation> definitions = path.log->definitions;
-    write_lines(Block("writes", ink, out), write_texts(*path.log));
-    write_lines(Block("where", ink, out),
-                definition_texts(style.verbose ? definitions
-                                               : definitions.first(path.log->definitions_of_path)));
+    Block writes("writes", ink, out), where("where", ink, out);
+    write_lines(writes, path.log->writes);
+    write_lines(where,
+                style.verbose ? definitions : definitions.first(path.log->definitions_of_path));
+    write_lines(where, path.log->late_reads);
   }
   Block bound("bound", ink, out);
   if (path.heaps_left_out) bound.line("larger inputs are left out of this path");
   if (path.log && !path.log->forced_alias.empty())
     bound.lines("--k forces an alias at or before " + path.log->forced_alias, 2);
+  Block heap("heap", ink, out);
   if (shows_heap(path, style)) {
     write_roots(path, style, ink, out);
-    write_heap(path, style, ink, out);
+    write_objects(path.heap, style, ink, heap);
+  } else if (is_complete(path.outcome)) {
+    heap.line("too long to show for all inputs; -v shows it");
   }
   if (style.verbose && !path.decisions.empty()) write_decisions(path.decisions, ink, out);
   if (path.witness) write_witness(*path.witness, ink, out);
   const std::size_t number_at = 1 + title.find(kTitle) + kTitle.size();
-  return {std::move(out), {static_cast<std::uint32_t>(number_at)}};
+  const std::string example = path.example ? example_text(*path.example, style, ink) : "";
+  out += example;
+  return {.bytes = std::move(out),
+          .number_at = {static_cast<std::uint32_t>(number_at)},
+          .example_bytes = static_cast<std::uint32_t>(example.size())};
 }
 
 }  // namespace heapsum::report

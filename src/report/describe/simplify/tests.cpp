@@ -2,6 +2,8 @@
 #include "describe/simplify/tests.hpp"
 
 #include <algorithm>
+#include <numeric>
+#include <span>
 
 #include <heapsum/guard/trace/substitution.hpp>
 
@@ -14,24 +16,30 @@ using guard::NumberTerm;
 
 void ShownTests::add_facts_of(const ShownTests& earlier) {
   const NameTable& from = earlier.names_;
+  const Part part = earlier.late_part();
+  const auto facts = std::span(earlier.facts_.all()).first(part.facts);
   // The equations come first, and of those the short ones, since they shorten the others.
   std::vector<std::pair<std::uint32_t, std::size_t>> equations;
   std::vector<const Test*> others;
-  for (const Test& fact : earlier.facts_) {
+  for (const Test& fact : facts) {
     const auto id = fact.formula.negated() ? std::nullopt : from.name_of(fact.formula);
     if (id && from[*id].key.form == Name::Form::same) {
-      equations.emplace_back(from[*id].hops, &fact - earlier.facts_.data());
+      equations.emplace_back(from[*id].hops, &fact - facts.data());
     } else {
       others.push_back(&fact);
     }
   }
   std::ranges::sort(equations);
-  all_.reserve(earlier.all_.size());
-  for (const auto& [hops, at] : equations) show(carried(from, earlier.facts_[at]));
+  is_carrying_ = true;
+  for (const auto& [hops, at] : equations) show(carried(from, facts[at]));
   for (const Test* fact : others) show(carried(from, *fact));
-  facts_ = all_;
-  has_fact_ = earlier.has_fact_;
-  has_late_fact_ = false;
+  is_carrying_ = false;
+  for (const Test& fact : all()) facts_.push_back(fact);
+  for (std::size_t event = 0; event < part.events; ++event)
+    if (earlier.has_fact_for(event)) has_fact_.set(event, 1);
+  carried_.resize(all_.size());
+  std::iota(carried_.begin(), carried_.end(), 0U);
+  std::ranges::sort(carried_, {}, [&](std::uint32_t i) { return std::pair(all_[i].event, i); });
 }
 
 ShownTests::Test ShownTests::carried(const NameTable& from, const Test& fact) {
@@ -57,13 +65,37 @@ ShownTests::Test ShownTests::carried(const NameTable& from, const Test& fact) {
   return test;
 }
 
-void ShownTests::add(const Test& test) {
-  if (test.formula.is_true() || split(test)) return;
+std::optional<NameId> ShownTests::add(const Test& test) {
+  if (test.formula.is_true() || ranges_.was_added(test.formula)) return std::nullopt;
+  const std::optional<NameId> read = split(test);
+  if (!read) add_unsplit(test);
+  // Another line or a part of this test may still have the read.
+  const bool is_gone = read && names_.uses(*read) <= 1 && is_operand(*read, test.formula);
+  is_late_ |= read && !is_gone;
+  note_if_late(test.event);
+  return is_gone ? read : std::nullopt;
+}
+
+bool ShownTests::is_operand(NameId read, Formula atom) const {
+  const guard::FormulaNode n = terms_.node(atom);
+  return !guard::compares(n.kind) || names_.name_of(n.left) == read ||
+         names_.name_of(n.right) == read;
+}
+
+void ShownTests::add_unsplit(const Test& test) {
   const std::size_t facts = facts_.size();
   show(test);
-  if (facts_.size() == facts || facts_.back().formula != test.formula) return;
-  has_fact_.resize(std::max(has_fact_.size(), test.event + 1));
-  has_fact_[test.event] = 1;
+  if (facts_.size() > facts && facts_.back().formula == test.formula) has_fact_.set(test.event, 1);
+}
+
+void ShownTests::add_alias(const Test& fact) {
+  show(fact);
+  is_late_ = true;
+  note_if_late(fact.event);
+}
+
+void ShownTests::note_if_late(std::size_t event) {
+  if (std::exchange(is_late_, false)) late_part_.edit() = {event + 1, facts_.size()};
 }
 
 void ShownTests::show(const Test& test) {
@@ -103,9 +135,9 @@ void ShownTests::equate(NameId id, const Content& simpler, const Test& fact) {
   if (names_[id].equal || (other && names_[*other].equal)) return;
   if (!is_shown(id) || (other && !is_shown(*other))) return;
   names_.equate(id, simpler);
-  if (!names_[id].is_plain) return;
+  if (!names_[id].is_plain || is_carrying_) return;
   facts_.push_back(fact);
-  has_late_fact_ |= names_[id].uses > 1;
+  is_late_ |= names_.uses(id) > 1;
 }
 
 void ShownTests::learn_of_symbol(const Test& literal, NameId id) {
@@ -151,7 +183,6 @@ std::optional<NameId> ShownTests::late_read_in(NumberTerm t, int depth) const {
   return left ? left : late_read_in(terms_.node(t).right, depth - 1);
 }
 
-/// Returns a read behind a write, if the atom has one near its top.
 std::optional<NameId> ShownTests::late_read_in(Formula f) const {
   if (const auto id = names_.name_of(f)) {
     const Name::Key& key = names_[*id].key;
@@ -190,7 +221,6 @@ Formula ShownTests::replaced(Formula f, NameId read, const Content& by) {
   return f.negated() ? !result : result;
 }
 
-/// Returns no case if there are too many, or if a report could not state when one applies.
 std::vector<guard::Cell<Content>> ShownTests::cases_of(NameId read) {
   constexpr std::size_t kMostWrites = 3, kMostLooks = 32;
   const NameId place = names_.like(names_[read], names_[read].key.base, 0);
@@ -212,20 +242,20 @@ std::vector<guard::Cell<Content>> ShownTests::cases_of(NameId read) {
 }
 
 /// A read behind a few writes has a case for each, and one for the start. If the test holds in only one of these cases, it is
-/// shown as the aliases of that case: behind `b.f := 0`, the test `a.f@1 > 0` is `a != b` and `a.f > 0`.
-bool ShownTests::split(const Test& test) {
+/// shown as the aliases of that case: behind `b.f := 0`, the test `a.f@1 > 0` is `a != b` and `a.f > 0`. Returns the read then.
+std::optional<NameId> ShownTests::split(const Test& test) {
   const auto read = late_read_in(test.formula);
-  if (!read || names_[*read].equal || !is_shown(*read)) return false;
+  if (!read || names_[*read].equal || !is_shown(*read)) return std::nullopt;
   const std::vector<guard::Cell<Content>> cases = cases_of(*read);
   std::optional<std::size_t> taken;
   Formula rest;
   for (std::size_t i = 0; i < cases.size(); ++i) {
     const Formula holds = replaced(test.formula, *read, cases[i].value);
     if (holds.is_false()) continue;
-    if (std::exchange(taken, i)) return false;
+    if (std::exchange(taken, i)) return std::nullopt;
     rest = holds;
   }
-  if (!taken) return false;
+  if (!taken) return std::nullopt;
   const auto& [hit, value] = cases[*taken];
   for (std::size_t i = 0; i < *taken; ++i)
     show({test.event, std::get<Formula>(names_.simplest(!cases[i].guard))});
@@ -233,8 +263,7 @@ bool ShownTests::split(const Test& test) {
   show({test.event, hit});
   show({test.event, rest, is_left ? std::get<NameId>(value) : test.left});
   if (names_.name_of(names_.simplest(value)) != read) names_.equate(*read, value);
-  has_late_fact_ = true;
-  return true;
+  return read;
 }
 
 }  // namespace heapsum::report

@@ -5,9 +5,9 @@
 
 namespace heapsum::report {
 
-WriteLog::Place& WriteLog::state_of(NameId place) {
-  if (place >= places_.size()) places_.resize(2 * std::size_t{place});
-  return places_[place];
+WriteLog::Field WriteLog::field_of(NameId place) const {
+  const Field* field = fields_.find(names_[place].key.detail);
+  return field != nullptr ? *field : Field{};
 }
 
 guard::Formula WriteLog::hits(std::uint32_t w, NameId place) {
@@ -21,7 +21,7 @@ guard::Formula WriteLog::hits(std::uint32_t w, NameId place) {
         ranges_.value(terms.less(b.index, a.index)) == true)
       return guard::no();
   }
-  return terms.both(is_index, names_.same(names_.simplest(a.base), names_.simplest(b.base)));
+  return terms.both(is_index, names_.equation(names_.simplest(a.base), names_.simplest(b.base)));
 }
 
 WriteLog::Found WriteLog::find(NameId place, std::uint32_t last, const Place& known) {
@@ -31,7 +31,11 @@ WriteLog::Found WriteLog::find(NameId place, std::uint32_t last, const Place& kn
     if ((*this)[w].is_hidden) continue;
     const guard::Formula hit = hits(w, place);
     if (hit.is_true()) return {(*this)[w].value};
-    if (!hit.is_false() || ++skipped > kMostSkipped) return {.after = w};
+    if (hit.is_false() && ++skipped <= kMostSkipped) continue;
+    // A later fact about the two holders would make this simpler.
+    names_.same(names_.simplest(names_[(*this)[w].place].key.base),
+                names_.simplest(names_[place].key.base));
+    return {.after = w};
   }
   return {known.content};
 }
@@ -45,15 +49,28 @@ guard::Content WriteLog::read(NameId place, std::uint32_t last, Moment moment,
                               const guard::Content* traced) {
   // Most fields are never written.
   if (moment == Moment::present && this->last(place) == 0) return at_start(place, traced);
-  auto [content, after] = find(place, last, moment == Moment::present ? state_of(place) : Place{});
+  auto [content, after] = find(place, last, moment == Moment::present ? places_[place] : Place{});
   if (after > 0) {
-    Field& field = fields_[names_[place].key.detail];
-    field.read = std::max(field.read, after);
-    content = names_.value(names_.like(names_[place], names_[place].key.base, after), traced);
+    const NameId late = names_.like(names_[place], names_[place].key.base, after);
+    note_reader(late);
+    content = names_.value(late, traced);
   }
   if (!content) content = at_start(place, traced);
-  if (moment == Moment::present) state_of(place) = {content, size(), state_of(place).written};
+  if (moment == Moment::present) places_.set(place, {content, size(), places_[place].written});
   return *content;
+}
+
+void WriteLog::note_reader(NameId read) {
+  Field field = field_of(read);
+  const std::uint32_t after = names_[read].key.after;
+  field.only_reader = field.read < after ? read : NameTable::kNull;
+  field.read_before = std::exchange(field.read, std::max(field.read, after));
+  fields_.set(names_[read].key.detail, field);
+}
+
+void WriteLog::forget(NameId read) {
+  if (const Field field = field_of(read); field.only_reader == read)
+    fields_.set(names_[read].key.detail, {field.last, field.read_before});
 }
 
 bool WriteLog::holds(NameId place, const guard::Content& value, const Place& known) {
@@ -63,20 +80,22 @@ bool WriteLog::holds(NameId place, const guard::Content& value, const Place& kno
   return after == 0 && has_name && names_.simplest(at_start(place)) == value;
 }
 
-void WriteLog::write(NameId place, const guard::Content& value) {
-  const Place known = state_of(place);
+void WriteLog::write(NameId place, const guard::Content& value, std::size_t events) {
+  const Place known = places_[place];
   if (holds(place, value, known)) return;
-  Field& field = fields_[names_[place].key.detail];
+  Field field = field_of(place);
   if (known.written > field.read) {
-    writes_[known.written - 1].is_hidden = true;
+    writes_.edit(known.written - 1).is_hidden = true;
     while (field.last > 0 && (*this)[field.last].is_hidden) field.last = (*this)[field.last].before;
-    state_of(place) = {value, size()};
+    fields_.set(names_[place].key.detail, field);
+    places_.set(place, {value, size()});
     // The write may restore what the hidden one has overwritten.
     if (holds(place, value, {})) return;
   }
-  writes_.push_back({place, value, field.last});
+  writes_.push_back({place, value, field.last, events});
   field.last = size();
-  state_of(place) = {value, size(), size()};
+  fields_.set(names_[place].key.detail, field);
+  places_.set(place, {value, size(), size()});
 }
 
 }  // namespace heapsum::report
