@@ -51,7 +51,7 @@ Section Theorems.
 
   (** Exactness: a well-typed input within the bound k, on which the concrete run ends, satisfies a final summary path. *)
   Theorem exactness_some_path : forall input c,
-    well_typed input -> within input (bound_k limits) -> final (concrete input) p limits c ->
+    well_typed input -> within input p (bound_k limits) -> final (concrete input) p limits c ->
     exists b, final summary p limits b /\ satisfies input b.
   Proof. exact (Exactness.exact_complete sat sat_is_right p limits). Qed.
 
@@ -170,7 +170,7 @@ Section DeferredSets.
 
   (** Exactness: a well-typed input within k, on which the concrete run ends, takes a final deferred path. *)
   Theorem deferred_some_path : forall input c,
-    well_typed input -> within input (bound_k limits) -> final (concrete input) p limits c ->
+    well_typed input -> within input p (bound_k limits) -> final (concrete input) p limits c ->
     exists b, final deferred p limits b /\ takes input b.
   Proof. exact (DeferredExactness.some_path Solving.solve_decides may_is_right). Qed.
 
@@ -238,8 +238,12 @@ Proof. exact Examples.figure_1_counts. Qed.
 
 (** A list of one node meets the hypotheses of exactness at k = 1. *)
 Theorem one_node_is_an_input :
-  well_typed one_node /\ within one_node 1 /\ exists c, final (concrete one_node) figure_1 (Bounds 1 1) c.
+  well_typed one_node /\ within one_node figure_1 1 /\ exists c, final (concrete one_node) figure_1 (Bounds 1 1) c.
 Proof. exact Examples.one_node_is_admitted. Qed.
+
+(** A full tree of three levels with parent pointers is within k = 3, although its leaves are four fields apart. *)
+Theorem full_tree_is_within_3 : forall p, entry_class p = 0 -> well_typed full_tree /\ within full_tree p 3 /\ ~ within full_tree p 2.
+Proof. exact Examples.full_tree_is_admitted. Qed.
 
 (** A program that follows two links meets the hypotheses of [safe_on_every_input] at k = 2, and not at k = 1. *)
 Theorem second_node_is_safe :

@@ -33,8 +33,13 @@ Section Inputs.
 
   Fixpoint route (l : location) : list location := l :: match l with Input holder _ _ => route holder | _ => [] end.
 
-  (** An access path that does not reach null and visits no object twice has at most k fields. *)
-  Definition within (k : nat) : Prop := forall l, NoDup (Null :: map object_at (route l)) -> chain l <= k.
+  (** The access path begins at the receiver, or at the arguments and static fields. *)
+  Fixpoint is_rooted (p : program) (l : location) : Prop :=
+    match l with Input holder _ _ => is_rooted p holder | _ => l = this_of p \/ l = Roots end.
+
+  (** A rooted access path that does not reach null and visits no object twice has at most k fields. *)
+  Definition within (p : program) (k : nat) : Prop :=
+    forall l, is_rooted p l -> NoDup (Null :: map object_at (route l)) -> chain l <= k.
 
   (** The valuation that makes the choices of a lazy path, and otherwise describes the input. *)
   Definition valuation_of (s : lazy_store) : valuation :=

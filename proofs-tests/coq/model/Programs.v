@@ -22,6 +22,17 @@ Definition figure_1 : program :=
 (** An input of figure 1: this.head is a node, and every other reference is null. *)
 Definition one_node : heap := Heap (put (fun _ => Null) (Given 2 0, Field 2 (Classes [1])) (Given 1 1)) (fun _ => 0%Z).
 
+(** A map (class 0) with a full binary tree of seven nodes (class 1). Node n has the children 2n and 2n + 1. *)
+Definition tree_node (n : nat) : location := if (1 <=? n) && (n <=? 7) then Given 1 n else Null.
+Definition tree_links (l : location) : list location :=
+  match l with
+  | Given 0 0 => [tree_node 1] (* root *)
+  | Given 1 n => if same_location (tree_node n) l then [tree_node (2 * n); tree_node (2 * n + 1); tree_node (n / 2)] else [] (* left, right, parent *)
+  | _ => []
+  end.
+Definition full_tree : heap :=
+  Heap (fun '(l, f) => if type_eq (field_type f) (Classes [1]) then nth (field_number f) (tree_links l) Null else Null) (fun _ => 0%Z).
+
 (** The number of paths of figure 1 that are not cut, with --k and --unwind both k. *)
 Definition complete_paths {R B S} (P : bounds -> policy R B S) (k : nat) : option nat :=
   let limits := Bounds k k in

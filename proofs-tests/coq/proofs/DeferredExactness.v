@@ -10,13 +10,13 @@ Section DeferredExactness.
   Notation deferred := (deferred may).
   Notation takes := (takes p limits).
   Let Operations := concrete_operations sat Hsat p limits.
-  Let Initial := initial_heaps sat p limits.
+  Let Initial := initial_runs sat p limits.
 
-  Lemma some_path h c : well_typed h -> within h (bound_k limits) -> final (concrete h) p limits c ->
+  Lemma some_path h c : well_typed h -> within h p (bound_k limits) -> final (concrete h) p limits c ->
     exists b, final deferred p limits b /\ takes h b.
   Proof.
     intros Ty K [Rc Ec].
-    destruct (other_has_partner _ _ _ _ _ _ _ _ _ _ (Operations h) (Initial h) eq_refl c Rc (conj Ty K)) as (a & Ra & W & _ & Regs).
+    destruct (other_has_partner _ _ _ _ _ _ _ _ _ _ (Operations h) (Initial h) eq_refl c Rc (conj Ty K)) as (a & Ra & [W _] & _ & Regs).
     destruct (lazy_is_instance Hsat Hmay a Ra) as (b & Rb & I); exists b; split; [|exact (instance_takes I (conj Ty (h_fits _ _ W)))].
     split; auto. now rewrite <- (proj2 (instance_alike I)), (match_ended _ _ _ _ Regs).
   Qed.
@@ -24,7 +24,7 @@ Section DeferredExactness.
   Lemma path_evaluates h b : final deferred p limits b -> takes h b -> exists c, final (concrete h) p limits c /\ evaluates_to h b c.
   Proof.
     intros [Rb Eb] H; destruct (model_has_instance Hsat Hmay b h Rb H) as (a & Ra & (A & Db & Regs) & Ha).
-    destruct (lazy_has_partner _ _ _ _ _ _ _ _ _ _ (Operations h) (Initial h) eq_refl a Ra (proj2 Ha)) as (c & Rc & W & Dc & Regc).
+    destruct (lazy_has_partner _ _ _ _ _ _ _ _ _ _ (Operations h) (Initial h) eq_refl a Ra (proj2 Ha)) as (c & Rc & [W _] & Dc & Regc).
     exists c; split; [split; auto; now rewrite <- (match_ended _ _ _ _ Regc), (match_ended _ _ _ _ Regs)|].
     split; [congruence | split].
     - destruct Regs as [? ? ? ? ? ? ? ? C _ _]; inversion Regc as [? ? ? ? ? ? ? ? C' _ _]; simpl.

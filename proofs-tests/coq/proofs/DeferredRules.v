@@ -147,12 +147,12 @@ Section DeferredRules.
     eexists; split; [apply in_map, in_initialise; eauto | auto].
   Qed.
 
-  Lemma write_agrees sat x y : decides sat -> l <> Null ->
+  Lemma write_agrees x y :
     values_match (fun z q => there s z /\ object t q = at_ z) (fun z c => scalar t c = compute (scalar_at h) z) x y ->
     agree (lazy_write s l f x) (deferred_write t r f y).
   Proof.
-    intros Hsat N V; split; try (destruct A, V; assumption).
-    - apply (op_write _ _ _ _ _ _ _ _ _ _ (concrete_operations sat Hsat p limits h)); auto. destruct V as [? ? [] |]; constructor; auto.
+    intros V; split; try (destruct A, V; assumption).
+    - cbn; rewrite Base; apply concrete_write_matches; auto. destruct V as [? ? [] |]; constructor; auto.
     - destruct V; [apply touch_agrees, put_defined | exact Touched].
   Qed.
 End DeferredRules.

@@ -66,7 +66,7 @@ Section DeferredSteps.
   Proof.
     intros A [T Base] N V M; assert (L := proj2 (proj2 (keeps_refines sat p limits s)) s l f x (refines_refl s)).
     split; [|split; auto].
-    - intros h H%(input_earlier _ _ _ L); apply (write_agrees p limits h s t l r f (A h H) T (Base h [] H) sat); auto.
+    - intros h H%(input_earlier _ _ _ L); apply (write_agrees p limits h s t l r f (A h H) T (Base h [] H)).
       destruct V as [? ? [? V] | ? ? V]; constructor; [split; auto|]; exact (V h [] H).
     - revert M; apply registers_later; auto. apply (proj2 (proj2 (keeps_continues may t))), continues_refl.
   Qed.

@@ -11,7 +11,7 @@ Section Exactness.
   Notation fits := (fits input).
   Notation heaps_match := (heaps_match input).
 
-  Definition admitted := well_typed input /\ within input (bound_k limits).
+  Definition admitted := well_typed input /\ within input p (bound_k limits).
 
   Lemma fits_earlier s t : refines s t -> fits t -> fits s.
   Proof. intros L (A & B & C & D); pose proof L as (_ & ? & ?); repeat split; eauto using refines_there. Qed.
@@ -81,11 +81,25 @@ Section Exactness.
       apply (Room New); unfold has_classes; now destruct (classes_of f).
   Qed.
 
-  Lemma some_offer s h l f : admitted -> heaps_match s h -> there s l -> l <> Null ->
+  (** The store has reached each input object but the receiver through a field. *)
+  Definition has_one_root (s : lazy_store) := forall c n, In (Given c n) (discovered s) -> Given c n = this_of p.
+  Definition runs_on (s : lazy_store) (h : heap) := heaps_match s h /\ has_one_root s.
+
+  Lemma route_is_rooted s l : closed s -> has_one_root s -> (forall x, In x (route l) -> there s x) ->
+    forall f, ~ In Null (map at_ (route (Input l f 0))) -> is_rooted p l.
+  Proof.
+    intros C One; induction l as [| | | | |l IH g c]; intros All f N; assert (T := All _ (in_eq _ _)); try (simpl in *; tauto).
+    - now destruct (there_proper _ _ C T).
+    - left; apply One; now destruct T.
+    - apply IH with g; [intros x X; apply All | contradict N]; now right.
+  Qed.
+
+  Lemma some_offer s h l f : admitted -> runs_on s h -> there s l -> l <> Null ->
     exists t new, offers limits s l f t new /\ fits (fst (choose s (l, f) t new)).
   Proof.
-    intros [W K] M T N; apply (fitting_offer s l f W (h_fits _ _ M)); intros New _.
-    apply Nat.leb_le, (K (Input l f 0)); destruct (h_routes _ _ M l T N) as [D All].
+    intros [W K] [M One] T N; apply (fitting_offer s l f W (h_fits _ _ M)); intros New _.
+    destruct (h_routes _ _ M l T N) as [D All]; enough (Simple : NoDup (Null :: map at_ (route (Input l f 0)))).
+    { apply Nat.leb_le, (K (Input l f 0)), Simple. apply (route_is_rooted s l (h_closed _ _ M) One All f). now inversion Simple. }
     change (NoDup (Null :: target_at input l f :: map at_ (route l))); inversion D; constructor; [|constructor; auto].
     - intros [Z | Z]; auto. apply (New Null); auto. now left.
     - intros Z; apply in_map_iff in Z as (y & Y & J); apply (New y); auto.
@@ -98,42 +112,52 @@ Section Exactness.
     apply (h_fits _ _ M) in E; auto; congruence.
   Qed.
 
+  Lemma concrete_write_matches s h l f x y : heaps_match s h -> there s l ->
+    values_match (fun l o => there s l /\ at_ l = o) (fun b a => compute (scalar_at input) b = a) x y ->
+    heaps_match (lazy_write s l f x) (concrete_write h (at_ l) f y).
+  Proof.
+    intros M T [t o [Tt <-] | b c <-]; split; try (destruct M; assumption);
+      cbn [lazy_write concrete_write references scalars fields terms].
+    - apply closed_write; auto; apply M.
+    - intros m g X; rewrite (put_at s h) by auto; unfold put; destruct (place_eq _ _); auto. now destruct M; auto.
+    - intros o g X; rewrite put_other; [now destruct M; auto|]. intros [= -> ->]; now apply (X l).
+    - destruct (h_closed _ _ M); now split.
+    - intros m g X; rewrite (put_at s h) by auto; unfold put; destruct (place_eq _ _); auto. now destruct M; auto.
+    - intros m g X; rewrite put_other; [now destruct M; auto|]. now intros [= -> ->].
+    - intros o g X; rewrite put_other; [now destruct M; auto|]. intros [= -> ->]; now apply (X l).
+  Qed.
+
   Lemma concrete_operations :
-    operations_match sat p limits (concrete input) (scalar_at input) (fun l o => at_ l = o) (fun b => b) heaps_match fits (fun _ => admitted).
+    operations_match sat p limits (concrete input) (scalar_at input) (fun l o => at_ l = o) (fun b => b) runs_on fits (fun _ => admitted).
   Proof.
     assert (SS := sat_symbols_decides sat Hsat); set (v := Valuation (fun _ => Null) (number_at input)).
     split; auto.
     - now intros [].
-    - intros s h a b r q M A B <- <-; simpl; rewrite odd_b2z; apply (same_objects_at s); auto; apply M.
-    - intros s h l r t M T <-; simpl; rewrite odd_b2z; apply (admits_at s); auto; apply M.
-    - intros s h b c M E; cbn [decide concrete]; rewrite <- E.
-      assert (Both : forall g, eval (scalar_at input) g = true -> heaps_match (with_condition s g) h).
-      { intros g G; destruct M as [[] (? & ? & ?) ? ? ? ? ?]; split; auto; split; auto. }
+    - intros s h a b r q [M _] A B <- <-; simpl; rewrite odd_b2z; apply (same_objects_at s); auto; apply M.
+    - intros s h l r t [M _] T <-; simpl; rewrite odd_b2z; apply (admits_at s); auto; apply M.
+    - intros s h b c [M One] E; cbn [decide concrete]; rewrite <- E.
+      assert (Both : forall g, eval (scalar_at input) g = true -> runs_on (with_condition s g) h).
+      { intros g G; split; auto; destruct M as [[] (? & ? & ?) ? ? ? ? ?]; split; auto; split; auto. }
       split.
       + intros z I O; apply in_map_iff in I as ([g side] & <- & I); destruct O as [O _].
         apply (sides_sound _ symbol SS _ _ _ _ v) in I; auto. eexists; split; [now left | simpl; auto].
       + intros z [<- | []] _; destruct (sides_complete _ symbol SS (condition s) b v) as (g & J & G); [apply M|].
         eexists; split; [apply in_map, J | simpl; auto].
-    - intros s h l r f M T <- N; cbn [read Lazy.lazy concrete]; unfold lazy_read, concrete_read.
+    - intros s h l r f On T <- N; pose proof On as [M One]; cbn [read Lazy.lazy concrete]; unfold lazy_read, concrete_read.
       destruct (field_class f); [|apply paired_one; split; auto; constructor; now apply (h_terms _ _ M)].
       rewrite (h_fields _ _ M l f T); destruct (fields s (l, f)) eqn:E.
       { apply paired_one; split; auto; constructor; split; auto. apply (closed_targets _ (h_closed _ _ M) _ _ E). }
+      assert (Chosen : forall t new, offers limits s l f t new -> fits (fst (choose s (l, f) t new)) -> runs_on (fst (choose s (l, f) t new)) h).
+      { intros t new O F; split; [now apply choose_matches|]. intros d n [| I]%in_app_or; auto.
+        now destruct (offered_new _ _ _ _ _ _ _ O I) as [(? & ? & _)%in_new _]. }
       split.
       + intros z I F; apply in_map_iff in I as (y & <- & I); apply in_initialise in I as (t & new & O & ->).
-        eexists; split; [now left|]; split; [now apply choose_matches|].
+        eexists; split; [now left|]; split; [now apply Chosen|].
         constructor; split; [now apply (offered_there limits) | apply (proj1 (proj2 F)); now left].
-      + intros z [<- | []] Ad; destruct (some_offer s h l f Ad M T N) as (t & new & O & F).
-        eexists; split; [apply in_map, in_initialise; eauto|]; split; [now apply choose_matches|].
+      + intros z [<- | []] Ad; destruct (some_offer s h l f Ad On T N) as (t & new & O & F).
+        eexists; split; [apply in_map, in_initialise; eauto|]; split; [now apply Chosen|].
         constructor; split; [now apply (offered_there limits) | apply (proj1 (proj2 F)); now left].
-    - intros s h l r f x y M T <- N [t o [Tt <-] | b c <-]; split; try (destruct M; assumption);
-        cbn [write Lazy.lazy concrete lazy_write concrete_write references scalars fields terms].
-      + apply closed_write; auto; apply M.
-      + intros m g X; rewrite (put_at s h) by auto; unfold put; destruct (place_eq _ _); auto. now destruct M; auto.
-      + intros o g X; rewrite put_other; [now destruct M; auto|]. intros [= -> ->]; now apply (X l).
-      + destruct (h_closed _ _ M); now split.
-      + intros m g X; rewrite (put_at s h) by auto; unfold put; destruct (place_eq _ _); auto. now destruct M; auto.
-      + intros m g X; rewrite put_other; [now destruct M; auto|]. now intros [= -> ->].
-      + intros o g X; rewrite put_other; [now destruct M; auto|]. intros [= -> ->]; now apply (X l).
+    - intros s h l r f x y [M One] T <- _ V; split; [now apply concrete_write_matches | now destruct x].
     - exact fits_earlier.
     - intros s; split; [|split]; auto.
   Qed.
@@ -149,6 +173,9 @@ Section Exactness.
     - intros l f T; destruct (Root l T) as [E _]; simpl; destruct (is_allocated l) eqn:A; unfold scalar_at, number_at; simpl; now rewrite E, A, ?in_range_zero.
     - intros l f T; destruct l; auto. destruct T; now left.
   Qed.
+
+  Lemma initial_runs : runs_on (initial lazy) h0.
+  Proof. split; [exact initial_heaps | now intros c n [| []]]. Qed.
 
   Lemma embeds_fewer (P Q : location -> Prop) : (forall l, Q l -> P l) -> embeds input P -> embeds input Q.
   Proof. intros H []; split; auto. Qed.
@@ -167,7 +194,7 @@ Section Exactness.
     intros [Rb Eb] (D & H & Inj); destruct (summary_represents sat Hsat p limits b v Rb H) as (a & Ra & [_ Rep] & Ha).
     destruct (Rep v Ha) as (M & Db & Regs); assert (Obj := same_objects _ _ _ M).
     assert (Bits : forall g, compute (symbol v) g = compute (scalar_at input) g) by (intros g; apply compute_ext; intros []; apply D).
-    destruct (lazy_has_partner _ _ _ _ _ _ _ _ _ _ concrete_operations initial_heaps eq_refl a Ra) as (c & Rc & W & Dc & Regc).
+    destruct (lazy_has_partner _ _ _ _ _ _ _ _ _ _ concrete_operations initial_runs eq_refl a Ra) as (c & Rc & [W _] & Dc & Regc).
     { apply (satisfying_fits v _ _ M); now split. }
     exists c; split; [split; auto; now rewrite <- (match_ended _ _ _ _ Regc), (match_ended _ _ _ _ Regs)|].
     split; [congruence | | |].
@@ -215,11 +242,11 @@ Section Exactness.
     apply find_some in F as [J F]; cbn [fst snd] in *; destruct (place_eq x (l, f)) as [-> |]; [auto | easy].
   Qed.
 
-  Lemma exact_complete c : well_typed input -> within input (bound_k limits) -> final (concrete input) p limits c ->
+  Lemma exact_complete c : well_typed input -> within input p (bound_k limits) -> final (concrete input) p limits c ->
     exists b, final summary p limits b /\ satisfies input b.
   Proof.
     intros Ty K [Rc Ec].
-    destruct (other_has_partner _ _ _ _ _ _ _ _ _ _ concrete_operations initial_heaps eq_refl c Rc (conj Ty K)) as (a & Ra & W & _ & Regc).
+    destruct (other_has_partner _ _ _ _ _ _ _ _ _ _ concrete_operations initial_runs eq_refl c Rc (conj Ty K)) as (a & Ra & [W _] & _ & Regc).
     destruct (lazy_is_represented sat Hsat p limits a Ra) as (b & Rb & Rep).
     exists b; split; [split; auto; now rewrite <- (proj2 (represented_alike _ _ Rep)), (match_ended _ _ _ _ Regc)|].
     exact (fitting_satisfies a b Ra Rep (h_fits _ _ W)).
