@@ -73,6 +73,12 @@ Section Theorems.
     exists b, In b paths /\ final summary p limits b /\ satisfies input b.
   Proof. exact (Coverage.input_covered sat sat_is_right p limits). Qed.
 
+  (** With --k none, no path leaves heaps out, and exactness holds of well-typed inputs of any size. *)
+  Theorem no_depth_bound : bound_k limits = Unlimited ->
+    (forall b : summary_state, left_out limits (initialised (store b)) = false) /\
+    forall input c, well_typed input -> final (concrete input) p limits c -> exists b, final summary p limits b /\ satisfies input b.
+  Proof. exact (Coverage.unlimited_is_complete sat sat_is_right p limits). Qed.
+
   (** The verdict "safe": if also no path fails or is cut, each well-typed input returns, under any larger --unwind too. *)
   Theorem safe_on_every_input : forall fuel paths input wider,
     explore summary p limits fuel [start summary p] [] = Some paths ->
@@ -198,6 +204,12 @@ Section DeferredSets.
     exists b, In b paths /\ final deferred p limits b /\ takes input b.
   Proof. exact (DeferredExactness.all_covered Solving.solve_decides may_is_right). Qed.
 
+  (** With --k none, no state has the flag, and exactness holds of well-typed inputs of any size. *)
+  Theorem deferred_no_depth_bound : bound_k limits = Unlimited ->
+    (forall b, reachable deferred p limits b -> heaps_left_out (store b) = false) /\
+    forall input c, well_typed input -> final (concrete input) p limits c -> exists b, final deferred p limits b /\ takes input b.
+  Proof. exact (DeferredExactness.unlimited_takes_all Solving.solve_decides may_is_right). Qed.
+
   (** The verdict "safe": if also no path fails or is cut, each well-typed input returns, under any larger --unwind too. *)
   Theorem deferred_safe_on_every_input : forall fuel paths input wider,
     explore deferred p limits fuel [start deferred p] [] = Some paths ->
@@ -247,7 +259,7 @@ Proof. exact Examples.full_tree_is_admitted. Qed.
 
 (** A program that follows two links meets the hypotheses of [safe_on_every_input] at k = 2, and not at k = 1. *)
 Theorem second_node_is_safe :
-  let report k := let limits := Bounds k 1 in let P := summary solve second_node limits in
+  let report (k : nat) := let limits := Bounds k 1 in let P := summary solve second_node limits in
     option_map (map (fun b => (left_out limits (initialised (store b)), returns b)))
                (explore P second_node limits 100 [start P second_node] []) in
   report 1 = Some [(true, true); (false, true)] /\ report 2 = Some [(false, true); (false, true)].

@@ -134,6 +134,22 @@ TEST(CoqTie, ThePapersProgramsHaveTheSamePathsAndThePublishedCountsAtK3) {
             887U);
 }
 
+TEST(CoqTie, WithoutABoundOnDepthOnlyUnwindEndsARunAndThePathsAreTheSame) {
+  const auto check = [](const syntax::Program& program, semantics::Bounds bounds, Tally& tally) {
+    bounds.k = semantics::kUnbounded;
+    const std::optional<std::string> found = difference(program, bounds, {}, tally);
+    return found ? *found + "with no bound in place of the k below" : found;
+  };
+  expect_of_random_programs({.count = program_count() / 10, .vocabulary = proved_vocabulary()},
+                            check);
+  // The loop of this program would follow a list of any length.
+  const syntax::Program list = loaded(contents("examples/papers/floyd-list.javalite"));
+  Tally tally;
+  const semantics::Bounds bounds{.unwind = 2, .scope = {}};
+  EXPECT_EQ(difference(list, bounds, unlimited(), tally).value_or(""), "");
+  EXPECT_GT(tally["deferred paths"], tally["complete deferred paths"]);
+}
+
 TEST(CoqTie, TheExamplesInTheProvedLanguageAgreeAndTheManualHasTheirNumber) {
   std::size_t proved = 0;
   for (const auto& file : example_programs()) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A case for the extracted Coq model, as the words that extraction/driver.ml reads:
 //
-//   case     work k unwind program [heap]                                     [x] is a count and so many x
+//   case     work (k | none) unwind program [heap]                            [x] is a count and so many x
 //   program  classes [expression] entry entry-class [field]
 //   field    number (bool | int | classes [class])
 //   heap     [location] [location field location] [location field number]     objects; references; scalars
@@ -249,8 +249,9 @@ inline std::string heap_text(const syntax::Program& program, const semantics::In
 
 inline std::string case_text(const syntax::Program& program, const semantics::Bounds& bounds,
                              const std::vector<semantics::InputHeap>& heaps, std::uint64_t work) {
-  std::string words = fmt::format("{} {} {}\n{}{}\n", work, bounds.k, bounds.unwind,
-                                  program_text(program), heaps.size());
+  const std::string k = bounds.k == semantics::kUnbounded ? "none" : std::to_string(bounds.k);
+  std::string words =
+      fmt::format("{} {} {}\n{}{}\n", work, k, bounds.unwind, program_text(program), heaps.size());
   for (const semantics::InputHeap& heap : heaps) words += heap_text(program, heap);
   return words;
 }

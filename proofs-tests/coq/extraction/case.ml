@@ -71,7 +71,7 @@ let rec expr () =
   | "begin" -> Begin (list expr)
   | w -> unknown w
 
-let bounds () = let bound_k = nat () in { bound_k; unwind = nat () }
+let bounds () = let bound_k = match word () with "none" -> Unlimited | k -> Limit (nat_of (int_of_string k)) in { bound_k; unwind = nat () }
 
 let program () =
   let bodies = list expr in

@@ -40,7 +40,7 @@ let takes p limits (objects, input) t =
     | [] -> true
     | Literal c :: older -> literals_hold older && meets p limits input older (Holds c)
     | _ :: older -> literals_hold older in
-  let bounded o = match depth p input t o with Some d -> int_of d <= int_of limits.bound_k | None -> true in
+  let bounded o = match depth p input t o with Some d -> allows limits.bound_k d | None -> true in
   literals_hold t && List.for_all bounded objects
 
 (* A store on an input: its input objects, the content of a place, and the meaning of a value. *)

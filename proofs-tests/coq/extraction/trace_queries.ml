@@ -74,7 +74,7 @@ let start p =
                Smt.equal (depth_number this) (small O); Smt.equal (depth_number (constant Roots)) (small O)] in
   { context = Smt.assume Smt.empty (Smt.all facts); reference_log = []; scalar_log = []; loaded = [constant Null; this]; accessed = [] }
 
-let has_room limits o = Smt.apply "bvult" [depth_number o; small limits.bound_k]
+let has_room limits o = match limits.bound_k with Limit k -> Smt.apply "bvult" [depth_number o; small k] | Unlimited -> "true"
 
 let add limits e = function
   | Literal c -> { e with context = Smt.assume e.context (G.truth (test e) c) }

@@ -38,8 +38,8 @@ Section Inputs.
     match l with Input holder _ _ => is_rooted p holder | _ => l = this_of p \/ l = Roots end.
 
   (** A rooted access path that does not reach null and visits no object twice has at most k fields. *)
-  Definition within (p : program) (k : nat) : Prop :=
-    forall l, is_rooted p l -> NoDup (Null :: map object_at (route l)) -> chain l <= k.
+  Definition within (p : program) (k : limit) : Prop :=
+    forall l, is_rooted p l -> NoDup (Null :: map object_at (route l)) -> allows k (chain l) = true.
 
   (** The valuation that makes the choices of a lazy path, and otherwise describes the input. *)
   Definition valuation_of (s : lazy_store) : valuation :=

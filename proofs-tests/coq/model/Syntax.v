@@ -75,8 +75,11 @@ Record program := Program {
   numbers : theory
 }.
 
-(** The options --k and --unwind. *)
-Record bounds := Bounds { bound_k : nat; unwind : nat }.
+(** The options --k and --unwind. [Unlimited] is --k none. *)
+Inductive limit := Limit (k : nat) | Unlimited.
+Coercion Limit : nat >-> limit.
+Record bounds := Bounds { bound_k : limit; unwind : nat }.
+Definition allows (k : limit) (depth : nat) : bool := match k with Limit k => depth <=? k | Unlimited => true end.
 
 (** A symbolic input object is named by the access path that discovers it, and by its class. *)
 Inductive location :=
@@ -118,7 +121,7 @@ Definition same_location (a b : location) : bool := if location_eq a b then true
 Definition has_type (f : field) (l : location) : bool := negb (is_fixed l) && is_instance l (classes_of f).
 
 (** The objects that initialising l.f may discover: one for each class, if the bound k admits them. *)
-Definition has_room (limits : bounds) (l : location) : bool := 1 + chain l <=? bound_k limits.
+Definition has_room (limits : bounds) (l : location) : bool := allows (bound_k limits) (1 + chain l).
 Definition new_objects limits (l : location) (f : field) := if has_room limits l then map (Input l f) (classes_of f) else [].
 
 Definition put {A} (m : place -> A) (u : place) (v : A) : place -> A := fun w => if place_eq w u then v else m w.

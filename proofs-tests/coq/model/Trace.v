@@ -87,7 +87,7 @@ Section Models.
         end
     | _ :: older => depth older o
     end.
-  Definition bounded (t : trace) : Prop := forall o d, depth t o = Some d -> d <= bound_k limits.
+  Definition bounded (t : trace) : Prop := forall o d, depth t o = Some d -> allows (bound_k limits) d = true.
 
   Definition is_model (t : trace) : Prop := well_typed input /\ literals_hold t /\ bounded t.
 
@@ -102,7 +102,7 @@ Section Models.
   (** The base has depth k and its field is untouched, so the bound excludes a new object there. *)
   Definition at_edge (t : trace) (base : term) (f : field) : bool :=
     match depth t (object t base) with
-    | Some d => (bound_k limits <=? d) && has_classes f && negb (touched t (object t base, f))
+    | Some d => negb (allows (bound_k limits) (1 + d)) && has_classes f && negb (touched t (object t base, f))
     | None => false
     end.
 

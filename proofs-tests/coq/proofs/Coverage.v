@@ -144,4 +144,15 @@ Section Coverage.
     destruct (exact_sound sat Hsat p limits input b v F V) as (c & C & [_ O _ _]), (Safe b I) as [_ Well].
     destruct (ends_well p limits wider W input _ _ b c C O) as (? & ? & ?); auto. exists c; split; congruence.
   Qed.
+
+  Lemma nothing_left_out us : bound_k limits = Unlimited -> left_out limits us = false.
+  Proof. intros K; unfold left_out, has_room; rewrite K; now induction us. Qed.
+
+  Lemma all_within input : bound_k limits = Unlimited -> within input p (bound_k limits).
+  Proof. now intros -> l. Qed.
+
+  Lemma unlimited_is_complete : bound_k limits = Unlimited ->
+    (forall b : summary_state, left_out limits (initialised (store b)) = false) /\
+    forall input c, well_typed input -> final (concrete input) p limits c -> exists b, final summary p limits b /\ satisfies input b.
+  Proof. intros K; split; eauto using nothing_left_out, exact_complete, all_within. Qed.
 End Coverage.

@@ -91,4 +91,13 @@ Section DeferredExactness.
     destruct (path_evaluates h b F H) as (c & C & _ & O & _), (Safe b I) as [_ Well].
     destruct (ends_well p limits wider W h _ _ b c C O) as (? & ? & ?); auto. exists c; split; congruence.
   Qed.
+
+  Lemma unlimited_takes_all : bound_k limits = Unlimited ->
+    (forall b, reachable deferred p limits b -> heaps_left_out (store b) = false) /\
+    forall h c, well_typed h -> final (concrete h) p limits c -> exists b, final deferred p limits b /\ takes h b.
+  Proof.
+    intros K; split; [|eauto using some_path, all_within].
+    intros b Rb; apply not_true_is_false; intros (a & _ & _ & _ & _ & _ & Out)%(flag_is_exact Hsat Hmay b Rb).
+    unfold lazy_left_out in Out; now rewrite nothing_left_out in Out.
+  Qed.
 End DeferredExactness.

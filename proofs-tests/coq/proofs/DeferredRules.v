@@ -14,7 +14,7 @@ Section DeferredRules.
   Lemma initial_agrees sat : well_typed h -> agree (initial (lazy sat p limits)) (initial (deferred may)).
   Proof.
     intros Ty; split; try easy.
-    - repeat split; auto; intros o d; simpl; destruct (_ || _); [intros [= <-]; lia | easy].
+    - repeat split; auto; intros o d; simpl; destruct (_ || _); [intros [= <-]; now destruct (bound_k limits) | easy].
     - apply initial_heaps.
     - intros o d; unfold there; simpl; split.
       + destruct (_ || _) eqn:E; [intros [= <-] | easy]. exists o.
@@ -50,7 +50,7 @@ Section DeferredRules.
   Proof.
     unfold at_edge; rewrite Base, depth_is_chain by auto.
     replace (touched h (events t) (at_ l, f)) with (if fields s (l, f) then true else false).
-    - destruct (fields s (l, f)); [apply andb_false_r | rewrite andb_true_r; f_equal; apply Nat.leb_antisym].
+    - destruct (fields s (l, f)); [apply andb_false_r | apply andb_true_r].
     - apply eq_true_iff_eq; rewrite Touched; split; [exists l; now destruct (fields s (l, f))|].
       intros (x & F & E); apply (h_fits _ _ M) in E as ->; auto; [now destruct (fields s (l, f))|].
       exact (closed_holders _ (h_closed _ _ M) _ _ F).
@@ -83,7 +83,7 @@ Section DeferredRules.
   Lemma bounded_has_room : fields s (l, f) = None -> bounded p limits h loaded ->
     (forall y, there s y -> at_ y <> target_at h l f) -> has_room limits l = true.
   Proof.
-    intros F B New; apply Nat.leb_le, (B (target_at h l f)), (depth_after_read (Input l f 0)); [|exists (Input l f 0); auto].
+    intros F B New; apply (B (target_at h l f)), (depth_after_read (Input l f 0)); [|exists (Input l f 0); auto].
     split; auto. now rewrite load_value, F.
   Qed.
 
@@ -95,7 +95,7 @@ Section DeferredRules.
     now intros (y & <- & (? & ? & _ & ->)%in_initialise)%in_map_iff.
   Qed.
 
-  Lemma loaded_agrees s' x : yielded x -> there s x \/ chain x <= bound_k limits -> heaps_match h s' (heap_after h (events t)) ->
+  Lemma loaded_agrees s' x : yielded x -> there s x \/ allows (bound_k limits) (chain x) = true -> heaps_match h s' (heap_after h (events t)) ->
     (forall y, there s' y <-> there s y \/ y = x) -> (forall u, fields s' u <> None <-> u = (l, f) \/ fields s u <> None) ->
     reached_edge p limits h loaded = lazy_left_out limits s' ->
     agree s' (DeferredStore loaded (heaps_left_out t || may (events t) (Edge r f))).
@@ -125,7 +125,7 @@ Section DeferredRules.
       apply (loaded_agrees _ y); auto.
       + split; auto. destruct Cases as [[] | [I ->]]; auto. right; split; [now apply in_new in I as (? & -> & _)|]. intros z Z E.
         apply Fit in E as ->; rewrite ?there_choose; simpl; auto. exact (undiscovered _ _ _ _ _ (h_closed _ _ M) F I Z).
-      + destruct Cases as [[] | [(? & -> & _ & ?%Nat.leb_le)%in_new _]]; auto.
+      + destruct Cases as [[] | [(? & -> & _ & ?)%in_new _]]; auto.
       + now apply (choose_matches limits).
       + intros z; rewrite there_choose; clear - Cases; destruct Cases as [[? ->] | [_ ->]]; simpl; intuition (subst; auto).
       + apply put_defined.

@@ -99,7 +99,7 @@ Section Exactness.
   Proof.
     intros [W K] [M One] T N; apply (fitting_offer s l f W (h_fits _ _ M)); intros New _.
     destruct (h_routes _ _ M l T N) as [D All]; enough (Simple : NoDup (Null :: map at_ (route (Input l f 0)))).
-    { apply Nat.leb_le, (K (Input l f 0)), Simple. apply (route_is_rooted s l (h_closed _ _ M) One All f). now inversion Simple. }
+    { apply (K (Input l f 0)), Simple. apply (route_is_rooted s l (h_closed _ _ M) One All f). now inversion Simple. }
     change (NoDup (Null :: target_at input l f :: map at_ (route l))); inversion D; constructor; [|constructor; auto].
     - intros [Z | Z]; auto. apply (New Null); auto. now left.
     - intros Z; apply in_map_iff in Z as (y & Y & J); apply (New y); auto.

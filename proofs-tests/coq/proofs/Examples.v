@@ -55,14 +55,14 @@ Proof.
     destruct Nodes as [ns ->]; rewrite (map_nth tree_node ns 0); unfold tree_node; destruct (_ && _); simpl; eauto 6.
   - intros l R D; apply (tree_route p l E R) in D.
     assert (L : length (map (object_at full_tree) (route l)) = S (chain l)) by (clear; induction l; simpl; auto).
-    repeat destruct D as [D | D]; try easy; rewrite <- D in L; simpl in L; lia.
+    repeat destruct D as [D | D]; try easy; rewrite <- D in L; apply Nat.leb_le; simpl in L; lia.
   - intros W; set (down l := Input l (Field 0 (Classes [1])) 1).
-    enough (3 <= 2) by lia. apply (W (down (down (down (Given 0 0))))); [left; unfold this_of; now rewrite E|].
+    enough (false = true) by easy. apply (W (down (down (down (Given 0 0))))); [left; unfold this_of; now rewrite E|].
     cbv; repeat constructor; simpl; intuition discriminate.
 Qed.
 
 Lemma second_node_reports :
-  let report k := let limits := Bounds k 1 in let P := summary solve second_node limits in
+  let report (k : nat) := let limits := Bounds k 1 in let P := summary solve second_node limits in
     option_map (map (fun b => (left_out limits (initialised (store b)), returns b)))
                (explore P second_node limits 100 [start P second_node] []) in
   report 1 = Some [(true, true); (false, true)] /\ report 2 = Some [(false, true); (false, true)].
