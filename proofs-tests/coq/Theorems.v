@@ -264,3 +264,10 @@ Theorem second_node_is_safe :
                (explore P second_node limits 100 [start P second_node] []) in
   report 1 = Some [(true, true); (false, true)] /\ report 2 = Some [(false, true); (false, true)].
 Proof. exact Examples.second_node_reports. Qed.
+
+(** A summary does not fork on an index: the array is null, the index is out of bounds, or the element is read.
+    Lazy initialisation splits the last path by the index, and by whether that element is null, [this] or a new object. *)
+Theorem an_index_is_no_decision : let limits := Bounds 2 1 in
+  option_map (@length flow) (flows (summary solve one_element limits) one_element limits 200) = Some 3 /\
+  option_map (@length flow) (flows (lazy solve one_element limits) one_element limits 200) = Some 8.
+Proof. exact Examples.one_element_counts. Qed.

@@ -41,6 +41,29 @@ inline constexpr std::array<std::string_view, 18> kCountedRules{
     "ceks/instance",      "ceks/cast",        "ceks/cast-fails", "ceks/dispatch",
     "ceks/invoke-static", "ceks/read-static"};
 
+/// And these, of arrays, jumps and exceptions.
+inline constexpr auto kArrayAndExceptionRules =
+    std::to_array<std::string_view>({"ceks/new-array",
+                                     "ceks/new-array-negative",
+                                     "ceks/new-array-cut",
+                                     "ceks/element-null",
+                                     "ceks/element-out-of-bounds",
+                                     "certain/choose-element",
+                                     "certain/read-element",
+                                     "certain/write-element",
+                                     "ceks/break",
+                                     "ceks/continue",
+                                     "ceks/jump-on",
+                                     "ceks/throw",
+                                     "ceks/throw-null",
+                                     "ceks/throw-on",
+                                     "ceks/throw-pop",
+                                     "ceks/catch",
+                                     "ceks/catch-not",
+                                     "ceks/try-end",
+                                     "ceks/finally-end",
+                                     "ceks/uncaught"});
+
 /// The default limits are those of a random program.
 struct Plan {
   Effort effort{.most_paths = 300, .most_steps = 20'000, .most_work = 10'000'000};
@@ -56,12 +79,12 @@ inline Explorer explorer(const std::string& policy) {
 
 inline std::string decision_text(const semantics::Event& e) {
   using Kind = semantics::Event::Kind;
-  static const std::map<Kind, char> kLetters{{Kind::equality, 'e'},
-                                             {Kind::branch, 'b'},
-                                             {Kind::null_check, 'n'},
-                                             {Kind::zero_check, 'z'},
-                                             {Kind::class_test, 'c'}};
+  static const std::map<Kind, char> kLetters{{Kind::equality, 'e'},   {Kind::branch, 'b'},
+                                             {Kind::null_check, 'n'}, {Kind::zero_check, 'z'},
+                                             {Kind::class_test, 'c'}, {Kind::bounds, 'r'},
+                                             {Kind::handler, 'h'}};
   if (e.kind == Kind::dispatch) return fmt::format("d{}", e.target);
+  if (e.kind == Kind::uncaught) return fmt::format("u{}", e.target);
   return {kLetters.at(e.kind), e.result ? '1' : '0'};
 }
 
@@ -69,14 +92,31 @@ inline std::string path_text(const Config& c) {
   std::string text;
   for (const semantics::Event& e : c.history.events())
     if (semantics::is_decision(e)) text += decision_text(e);
-  return fmt::format("{}/{}", text, semantics::word(c.outcome().kind));
+  const semantics::Outcome& outcome = c.outcome();
+  text += fmt::format("/{}", semantics::word(outcome.kind));
+  if (outcome.kind == semantics::OutcomeKind::exception)
+    text += fmt::format(" {}", outcome.of.index());
+  return text;
 }
 
-/// A heap with `this` and two more objects of each concrete class. It may be beyond the bound k.
-inline InputHeap random_heap(const syntax::Program& program, std::mt19937& random) {
+/// The engine allocates an array beyond the bound if it knows the length. The model cuts the path there.
+inline bool has_long_array(const syntax::Program& program, const semantics::Bounds& bounds,
+                           const Config& c) {
+  for (std::size_t i = 0; i < c.heap.made_count(); ++i) {
+    const semantics::Object& made = c.heap[semantics::Location::made(i)];
+    if (syntax::is_array(program, made.of) && made.fields.size() > bounds.array_length + 1)
+      return true;
+  }
+  return false;
+}
+
+/// A heap with `this` and two more objects of each concrete class and array type. It may be beyond the bound k.
+inline InputHeap random_heap(const syntax::Program& program, std::uint32_t longest,
+                             std::mt19937& random) {
   InputHeap heap = semantics::default_input_heap(program);
   for (std::size_t i = 0; i < 2 * program.classes.size(); ++i)
-    if (program.classes[i / 2].kind == syntax::Class::Kind::concrete)
+    if (program.classes[i / 2].kind == syntax::Class::Kind::concrete ||
+        syntax::is_array(program, syntax::ClassId(i / 2)))
       heap.objects.push_back(semantics::default_object(program, syntax::ClassId(i / 2)));
   const auto fill = [&](const auto& declared, std::vector<semantics::InputValue>& values) {
     for (std::size_t f = 0; f < values.size(); ++f) {
@@ -93,12 +133,23 @@ inline InputHeap random_heap(const syntax::Program& program, std::mt19937& rando
     }
   };
   fill(program[program.entry].parameters, heap.arguments);
-  for (InputHeap::Object& object : heap.objects) fill(program[object.of].fields, object.fields);
+  for (InputHeap::Object& object : heap.objects) {
+    if (!syntax::is_array(program, object.of)) {
+      fill(program[object.of].fields, object.fields);
+      continue;
+    }
+    object.fields.resize(random() % (longest + 1));
+    const auto length = std::ssize(object.fields);
+    fill(std::vector(longest, syntax::field(program, object.of, syntax::element_slot(0))),
+         object.fields);
+    object.fields.emplace(object.fields.begin(), std::int64_t{length});
+  }
   return heap;
 }
 
 /// Returns the plan's heaps, witnesses of evenly spaced paths of each run, and some random heaps.
-inline std::vector<InputHeap> sample(const syntax::Program& program, const Plan& plan,
+inline std::vector<InputHeap> sample(const syntax::Program& program,
+                                     const semantics::Bounds& bounds, const Plan& plan,
                                      const std::map<std::string, Explored>& runs) {
   std::vector<InputHeap> heaps = plan.heaps;
   for (const auto& run : runs) {
@@ -113,7 +164,7 @@ inline std::vector<InputHeap> sample(const syntax::Program& program, const Plan&
   }
   std::mt19937 random(heaps.size());
   std::generate_n(std::back_inserter(heaps), kRandomHeaps,
-                  [&] { return random_heap(program, random); });
+                  [&] { return random_heap(program, bounds.array_length, random); });
   return heaps;
 }
 
@@ -135,21 +186,28 @@ inline Lines policy_lines(const syntax::Program& program, const std::string& pol
   return lines;
 }
 
-inline Lines concrete_lines(const syntax::Program& program, const semantics::Bounds& bounds,
-                            const Explored& lazy, const std::vector<InputHeap>& heaps) {
+/// A run that allocates an array beyond the bound has no line. Its heap is in `too_long` instead.
+struct ConcreteRuns {
   Lines lines;
+  std::vector<std::size_t> too_long;
+};
+
+inline ConcreteRuns concrete_runs(const syntax::Program& program, const semantics::Bounds& bounds,
+                                  const Explored& lazy, const std::vector<InputHeap>& heaps) {
+  ConcreteRuns runs;
   semantics::Machine concrete(program, PolicyName::concrete, bounds, *lazy.terms, *lazy.solver);
   for (std::size_t i = 0; i < heaps.size(); ++i) {
     const auto ran = [&](std::uint64_t, const Config& c) {
+      if (has_long_array(program, bounds, c)) return runs.too_long.push_back(i);
       Instance on{c, std::make_shared<const guard::Model>(), {}};
       for (std::size_t n = 0; n < c.heap.input_count(); ++n)
         on.objects.emplace(semantics::Location::input(n), semantics::ObjectIndex(n));
-      lines.insert(
+      runs.lines.insert(
           heap_line(i, "concrete", c, ResultText(*lazy.terms, on, heaps[i]).text(program)));
     };
     explore::explore(concrete, {concrete.start(heaps[i])}, {}, {ran, {}});
   }
-  return lines;
+  return runs;
 }
 
 /// The output of the model on a case, or nothing if the model fails.
@@ -186,18 +244,23 @@ inline std::optional<std::string> difference(const syntax::Program& program,
   std::map<std::string, Explored> runs;
   for (const std::string policy : {"lazy", "listed", "deferred"}) {
     const Explored& e = runs[policy] = explored(program, explorer(policy), bounds, plan.effort);
+    const auto is_too_long = [&](const Config& c) { return has_long_array(program, bounds, c); };
+    if (std::ranges::any_of(e.ended, is_too_long)) return skipped();
     if (e.result.stop == explore::Stop::finished) continue;
     if (policy == "deferred") return "only deferred sets exceed the limits";
     return skipped();
   }
-  const std::vector<InputHeap> heaps = sample(program, plan, runs);
-  const std::optional<Lines> model =
-      model_lines(case_text(program, bounds, heaps, plan.model_work));
+  const std::vector<InputHeap> heaps = sample(program, bounds, plan, runs);
+  std::optional<Lines> model = model_lines(case_text(program, bounds, heaps, plan.model_work));
   if (!model)
     return "the model failed; it needs z3, and HEAPSUM_COQ_MODEL must name the program that the "
            "target coq_model builds";
   if (model->contains("too large")) return skipped();
-  Lines engine = concrete_lines(program, bounds, runs.at("lazy"), heaps);
+  auto [engine, too_long] = concrete_runs(program, bounds, runs.at("lazy"), heaps);
+  for (const std::size_t i : too_long)
+    std::erase_if(*model, [prefix = fmt::format("heap {} concrete ", i)](const std::string& line) {
+      return line.starts_with(prefix) && line.find("r0/cut") != std::string::npos;
+    });
   for (const auto& [policy, e] : runs) {
     engine.merge(policy_lines(program, policy, e, heaps));
     tally[policy + " paths"] += e.ended.size();
@@ -208,7 +271,8 @@ inline std::optional<std::string> difference(const syntax::Program& program,
   tally["heaps"] += heaps.size();
   for (std::size_t i = 0; i < semantics::kRules.size(); ++i)
     if (runs.at("lazy").fired[i] > 0 &&
-        std::ranges::count(kCountedRules, semantics::kRules[i].id) > 0)
+        (std::ranges::count(kCountedRules, semantics::kRules[i].id) > 0 ||
+         std::ranges::count(kArrayAndExceptionRules, semantics::kRules[i].id) > 0))
       ++tally[std::string(semantics::kRules[i].id)];
   return std::nullopt;
 }

@@ -119,6 +119,43 @@ TEST(CoqTie, RandomProgramsThatDispatchOnInputsHaveTheSamePathsAndHeaps) {
     EXPECT_TRUE(tally.contains(std::string(rule))) << "no program uses " << rule;
 }
 
+TEST(CoqTie, RandomProgramsWithArraysAndExceptionsHaveTheSamePathsAndHeaps) {
+  Vocabulary vocabulary = proved_vocabulary();
+  vocabulary.arrays = vocabulary.exceptions = true;
+  const auto check = [](const syntax::Program& program, semantics::Bounds bounds,
+                        Tally& tally) -> std::optional<std::string> {
+    if (!is_in_proved_language(program)) {
+      ++tally["programs with a subtype of an array type"];
+      return std::nullopt;
+    }
+    bounds.array_length = 3;  // the greatest literal length in these programs
+    const std::optional<std::string> found = difference(program, bounds, {}, tally);
+    return found ? *found + "with --max-array-length 3 in place of the one below" : found;
+  };
+  const Tally tally =
+      expect_of_random_programs({.count = program_count() / 5, .vocabulary = vocabulary}, check);
+  for (const char* rule : {"ceks/element-out-of-bounds", "ceks/new-array", "ceks/catch"})
+    EXPECT_TRUE(tally.contains(rule)) << "no program uses " << rule;
+}
+
+TEST(CoqTie, RandomProgramsWithSymbolicIndicesJumpsAndHandlersHaveTheSamePathsAndHeaps) {
+  const auto count = static_cast<std::uint32_t>(std::max(100, program_count() / 10));
+  const Plan plan{.effort = {.most_paths = 1000, .most_steps = 100'000, .most_work = 100'000'000},
+                  .model_work = 2'000'000,
+                  .most_witnesses = 10};
+  Tally tally;
+  for (std::uint32_t seed = 0; seed < count; ++seed) {
+    const std::string text = array_program(seed);
+    const semantics::Bounds bounds{.k = 1 + seed % 2, .unwind = 2, .scope = {}, .array_length = 2};
+    ASSERT_EQ(difference(loaded(text), bounds, plan, tally).value_or(""), "")
+        << "--unwind 2 --max-array-length 2 --k " << bounds.k << text;
+  }
+  report(tally);
+  EXPECT_LE(tally[kSkipped] * 10, count);
+  for (const std::string_view rule : kArrayAndExceptionRules)
+    EXPECT_TRUE(tally.contains(std::string(rule))) << "no program uses " << rule;
+}
+
 TEST(CoqTie, ThePapersProgramsHaveTheSamePathsUnderEveryPolicyAtK2) {
   EXPECT_EQ(expect_agreement_on_paper("floyd-list", 2)["complete listed paths"], 14U);
   EXPECT_EQ(expect_agreement_on_paper("bst-invariant", 2)["complete listed paths"], 33U);

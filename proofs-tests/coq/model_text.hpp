@@ -2,8 +2,11 @@
 // A case for the extracted Coq model, as the words that extraction/driver.ml reads:
 //
 //   case     work (k | none) unwind program [heap]                            [x] is a count and so many x
-//   program  classes [expression] entry entry-class [field]
-//   field    number (bool | int | classes [class])
+//   program  classes [expression] entry entry-class [field] [class] error...
+//   error    class [field (operand | length)]                                 five, if there are throwable classes
+//   field    number type
+//   type     bool | int | length longest | classes [class]
+//   array    class type longest
 //   heap     [location] [location field location] [location field number]     objects; references; scalars
 //   location roots | class number
 //
@@ -51,22 +54,32 @@ inline std::string classes_text(const std::vector<syntax::ClassId>& classes) {
   return words;
 }
 
-inline std::string field_text(const syntax::Program& program, std::size_t number,
-                              syntax::Type type) {
+inline std::string type_text(const syntax::Program& program, syntax::Type type) {
   require_type(type);
-  if (type.is_reference())
-    return fmt::format("{} classes {}", number, classes_text(program[type.of].concrete));
-  return fmt::format("{} {}", number, type.is_number() ? "int" : "bool");
+  if (type.is_reference()) return "classes " + classes_text(program[type.of].concrete);
+  return type.is_number() ? "int" : "bool";
 }
 
-inline std::size_t first_field(const syntax::Program& program, syntax::ClassId owner) {
-  return owner == program.statics ? program[program.entry].parameters.size() : 0;
+inline std::string parameter_text(const syntax::Program& program, std::size_t i) {
+  return fmt::format("{} {}", i,
+                     type_text(program, program[program.entry].parameters[i].type.resolved));
+}
+
+/// `longest` is the bound on the length of arrays.
+inline std::string field_text(const syntax::Program& program, syntax::ClassId owner,
+                              syntax::FieldSlot f, std::uint32_t longest) {
+  if (syntax::is_array(program, owner) && f == syntax::kLength)
+    return fmt::format("0 length {}", longest);
+  const std::size_t first = owner == program.statics ? program[program.entry].parameters.size() : 0;
+  return fmt::format("{} {}", first + f.index(),
+                     type_text(program, syntax::field(program, owner, f).type.resolved));
 }
 
 /// Writes the body of one method.
 class BodyText {
  public:
-  BodyText(const syntax::Program& program, const syntax::Method& method) : program_(&program) {
+  BodyText(const syntax::Program& program, const syntax::Method& method, std::uint32_t longest)
+      : program_(&program), longest_(longest) {
     class_of_[0] = method.owner;
     for (std::size_t i = 0; i < method.parameters.size(); ++i)
       class_of_[i + 1] = method.parameters[i].type.resolved.of;
@@ -79,8 +92,11 @@ class BodyText {
 
  private:
   std::string field(syntax::ClassId owner, syntax::FieldSlot f) const {
-    return field_text(*program_, first_field(*program_, owner) + f.index(),
-                      (*program_)[owner].fields[f.index()].type.resolved);
+    return field_text(*program_, owner, f, longest_);
+  }
+  std::string array(syntax::ClassId of) const {
+    return fmt::format("{} {} {}", of.index(),
+                       type_text(*program_, syntax::element_type(*program_, of)), longest_);
   }
   std::string static_field(syntax::FieldSlot f) const {
     return field(program_->statics.value_or(syntax::ClassId{}), f);
@@ -166,22 +182,48 @@ class BodyText {
   std::string of(const syntax::Cast& e) {
     return fmt::format("cast {} {}", text(e.object), classes_text((*program_)[e.of].concrete));
   }
+  std::string of(const syntax::NewArray& e) {
+    return fmt::format("unary new {} {}", array(e.type.resolved.of), text(e.length));
+  }
+  std::string of(const syntax::ReadElement& e) {
+    return fmt::format("binary read {} {} {}", array((*program_)[e.array].type.of), text(e.array),
+                       text(e.index));
+  }
+  std::string of(const syntax::WriteElement& e) {
+    return fmt::format("binary write {} {} {} {}", array(e.declared), e.array.index(),
+                       text(e.index), text(e.value));
+  }
+  static std::string of(const syntax::BreakLoop&) { return "break"; }
+  static std::string of(const syntax::ContinueLoop&) { return "continue"; }
+  std::string of(const syntax::Throw& e) { return "throw " + text(e.value); }
+  std::string of(const syntax::Try& e) {
+    std::vector<std::string> handlers;
+    for (const syntax::Catch& h : e.handlers) {
+      class_of_[h.slot.index()] = h.of;
+      handlers.push_back(fmt::format("{} {} {}", classes_text((*program_)[h.of].concrete),
+                                     h.slot.index(), text(h.body)));
+    }
+    return fmt::format("try {} {} {}", text(e.body), list_text(handlers),
+                       e.finally ? list({*e.finally}) : list({}));
+  }
   template <typename Extension>
   static std::string of(const Extension&) {
     throw NotInProvedLanguage();
   }
 
   const syntax::Program* program_;
+  std::uint32_t longest_;
   std::map<std::size_t, syntax::ClassId> class_of_;  // by slot
 };
 
-/// The model has no built-in classes, arrays, contracts or attributes.
+/// The model has no Object, strings, contracts or attributes, and no array type with a subtype.
 inline void require_declarations(const syntax::Program& program) {
-  require(!program.throwable && !program.string && !program.object && !program.stack &&
-          program.regions.empty() && program.independent_iterations == 0);
+  require(!program.string && !program.object && !program.stack && program.regions.empty() &&
+          program.independent_iterations == 0 && program.lengths.empty());
   for (const syntax::Class& c : program.classes) {
-    require(c.kind != syntax::Class::Kind::array && c.invariants.empty() && c.never_as.empty() &&
-            !c.is_stream);
+    // A built-in class is at most never an Object.
+    require(c.invariants.empty() && (c.never_as.empty() || c.built_in) && !c.is_stream);
+    require(c.kind != syntax::Class::Kind::array || c.concrete.size() == 1);
     for (const syntax::Field& f : c.fields) {
       require_type(f.type.resolved);
       require(!f.is_part && !f.is_sole && !f.is_ghost);
@@ -191,32 +233,58 @@ inline void require_declarations(const syntax::Program& program) {
     require(m.contract.empty() && !m.is_intrinsic && m.role == syntax::Method::Role::ordinary);
 }
 
-inline std::string program_text(const syntax::Program& program) {
+inline std::string error_text(const syntax::Program& program, semantics::OutcomeKind kind) {
+  using syntax::ErrorNumber;
+  const syntax::ClassId of = semantics::error_class(program, kind);
+  std::vector<std::string> details;
+  for (std::size_t f = 0; f < program[of].fields.size(); ++f) {
+    const auto number = program[of].fields[f].reports;
+    const bool is_reported =
+        kind == (number == ErrorNumber::size ? semantics::OutcomeKind::negative_size
+                                             : semantics::OutcomeKind::index_out_of_bounds);
+    if (number && is_reported)
+      details.push_back(field_text(program, of, syntax::FieldSlot(f), 0) +
+                        (number == ErrorNumber::length ? " length" : " operand"));
+  }
+  return fmt::format("{} {}\n", of.index(), list_text(details));
+}
+
+inline std::string exceptions_text(const syntax::Program& program) {
+  if (!program.throwable) return "0\n";
+  std::string words = classes_text(program[*program.throwable].concrete) + "\n";
+  using enum semantics::OutcomeKind;
+  for (const auto kind :
+       {null_dereference, division_by_zero, class_cast, negative_size, index_out_of_bounds})
+    words += error_text(program, kind);
+  return words;
+}
+
+inline std::string program_text(const syntax::Program& program, std::uint32_t longest) {
   require_declarations(program);
   std::string words = fmt::format("{} {}\n", program.classes.size(), program.methods.size());
   for (const syntax::Method& method : program.methods)
     words += method.kind == syntax::Method::Kind::abstract
                  ? "null\n"
-                 : BodyText(program, method).text(method.body) + "\n";
+                 : BodyText(program, method, longest).text(method.body) + "\n";
   const auto& parameters = program[program.entry].parameters;
   words += fmt::format("{} {} {}\n", program.entry.index(),
                        program.has_this() ? program.entry_owner.index() : program.classes.size(),
                        parameters.size());
-  for (std::size_t i = 0; i < parameters.size(); ++i)
-    words += field_text(program, i, parameters[i].type.resolved) + "\n";
-  return words;
+  for (std::size_t i = 0; i < parameters.size(); ++i) words += parameter_text(program, i) + "\n";
+  return words + exceptions_text(program);
 }
 
 inline bool is_in_proved_language(const syntax::Program& program) {
   try {
-    program_text(program);
+    program_text(program, 0);
     return true;
   } catch (const NotInProvedLanguage&) {
     return false;
   }
 }
 
-inline std::string heap_text(const syntax::Program& program, const semantics::InputHeap& heap) {
+inline std::string heap_text(const syntax::Program& program, const semantics::InputHeap& heap,
+                             std::uint32_t longest) {
   std::vector<std::string> objects;
   std::vector<std::string> references;
   std::vector<std::string> scalars;
@@ -225,24 +293,21 @@ inline std::string heap_text(const syntax::Program& program, const semantics::In
                ? "roots"
                : fmt::format("{} {}", heap.objects[i].of.index(), i);
   };
-  const auto add = [&](const std::string& holder, std::size_t first, const auto& declared,
-                       const auto& values) {
-    for (std::size_t f = 0; f < values.size(); ++f) {
-      if (declared[f].name.empty()) continue;
-      const std::string place =
-          holder + " " + field_text(program, first + f, declared[f].type.resolved);
-      if (const auto* target = std::get_if<semantics::ObjectIndex>(&values[f]))
-        references.push_back(place + " " + object(target->index()));
-      if (const auto* n = std::get_if<std::int64_t>(&values[f]))
-        scalars.push_back(fmt::format("{} {}", place, *n));
-      if (values[f] == semantics::InputValue(true)) scalars.push_back(place + " 1");
-    }
+  const auto add = [&](const std::string& place, const semantics::InputValue& v) {
+    if (const auto* target = std::get_if<semantics::ObjectIndex>(&v))
+      references.push_back(place + " " + object(target->index()));
+    if (const auto* n = std::get_if<std::int64_t>(&v))
+      scalars.push_back(fmt::format("{} {}", place, *n));
+    if (v == semantics::InputValue(true)) scalars.push_back(place + " 1");
   };
-  add("roots", 0, program[program.entry].parameters, heap.arguments);
+  for (std::size_t i = 0; i < heap.arguments.size(); ++i)
+    add("roots " + parameter_text(program, i), heap.arguments[i]);
   for (std::size_t i = 0; i < heap.objects.size(); ++i) {
-    const syntax::ClassId of = heap.objects[i].of;
-    add(objects.emplace_back(object(i)), first_field(program, of), program[of].fields,
-        heap.objects[i].fields);
+    const auto& [of, values] = heap.objects[i];
+    objects.push_back(object(i));
+    for (std::size_t f = 0; f < values.size(); ++f)
+      if (syntax::has_slot(program, of, syntax::FieldSlot(f)))
+        add(object(i) + " " + field_text(program, of, syntax::FieldSlot(f), longest), values[f]);
   }
   return fmt::format("{} {} {}\n", list_text(objects), list_text(references), list_text(scalars));
 }
@@ -250,9 +315,10 @@ inline std::string heap_text(const syntax::Program& program, const semantics::In
 inline std::string case_text(const syntax::Program& program, const semantics::Bounds& bounds,
                              const std::vector<semantics::InputHeap>& heaps, std::uint64_t work) {
   const std::string k = bounds.k == semantics::kUnbounded ? "none" : std::to_string(bounds.k);
-  std::string words =
-      fmt::format("{} {} {}\n{}{}\n", work, k, bounds.unwind, program_text(program), heaps.size());
-  for (const semantics::InputHeap& heap : heaps) words += heap_text(program, heap);
+  std::string words = fmt::format("{} {} {}\n{}{}\n", work, k, bounds.unwind,
+                                  program_text(program, bounds.array_length), heaps.size());
+  for (const semantics::InputHeap& heap : heaps)
+    words += heap_text(program, heap, bounds.array_length);
   return words;
 }
 

@@ -83,12 +83,18 @@ class ResultText {
   std::string object(const syntax::Program& program, Location l,
                      const semantics::InputHeap::Object& before) {
     std::string words = name(l) + "{";
-    for (std::size_t f = 0; f < before.fields.size(); ++f) {
-      if (program[before.of].fields[f].is_gap()) continue;
+    const bool is_array = syntax::is_array(program, before.of);
+    // A state may have room for more elements than the array has. They count as defaults.
+    const std::size_t slots = is_array ? ended_->heap[l].fields.size() : before.fields.size();
+    for (std::size_t f = 0; f < slots; ++f) {
+      if (!syntax::has_slot(program, before.of, syntax::FieldSlot(f))) continue;
       const std::string now = value(ended_->heap[l].fields[f]);
       const bool untouched = l.is_input() && now == kUninitialised;
-      if (!untouched && now != input_value(before.fields[f]))
-        words += fmt::format(" {}={}", f, now);
+      const semantics::InputValue old =
+          f < before.fields.size()
+              ? before.fields[f]
+              : semantics::default_input(syntax::element_type(program, before.of));
+      if (!untouched && now != input_value(old)) words += fmt::format(" {}={}", f, now);
     }
     return words + " }";
   }

@@ -20,14 +20,31 @@ let list read = times (int ()) read
 (* The fields that the case mentions, by number. *)
 let known_fields = ref []
 
-let field () =
-  let field_number = nat () in
-  let field_type = match word () with "bool" -> bool_type | "int" -> int_type | "classes" -> Classes (list nat) | w -> unknown w in
-  let f = { field_number; field_type } in
+let known_field f =
   if not (List.mem f !known_fields) then known_fields := List.merge compare [f] !known_fields;
   List.find ((=) f) !known_fields
 
-let unary () = match word () with "not" -> LogicalNot | "-" -> Negate | "~" -> Complement | "abs" -> Absolute | w -> unknown w
+let type_ () =
+  match word () with
+  | "bool" -> bool_type
+  | "int" -> int_type
+  | "length" -> Range (N0, N.of_nat (nat ()))
+  | "classes" -> Classes (list nat)
+  | w -> unknown w
+
+let field () = let field_number = nat () in known_field { field_number; field_type = type_ () }
+
+let array () =
+  let array_class = nat () in
+  let element_type = type_ () in
+  let a = { array_class; element_type; longest = nat () } in
+  List.iter (fun f -> ignore (known_field f)) (length_field a :: List.init (int_of a.longest) (fun j -> element a (nat_of j)));
+  a
+
+let unary () =
+  match word () with
+  | "not" -> LogicalNot | "-" -> Negate | "~" -> Complement | "abs" -> Absolute | "new" -> NewArray (array ())
+  | w -> unknown w
 
 let binary () =
   match word () with
@@ -36,6 +53,8 @@ let binary () =
   | "+" -> Arithmetic Plus | "-" -> Arithmetic Minus | "*" -> Arithmetic Times | "/" -> Arithmetic Quotient | "%" -> Arithmetic Remainder
   | "&" -> Arithmetic BitAnd | "|" -> Arithmetic BitOr | "^" -> Arithmetic BitXor
   | "<<" -> Arithmetic ShiftLeft | ">>" -> Arithmetic ShiftRight | ">>>" -> Arithmetic ShiftUnsigned
+  | "read" -> ReadElement (array ())
+  | "write" -> let a = array () in WriteElement (a, nat ())
   | w -> unknown w
 
 let callee () =
@@ -69,15 +88,32 @@ let rec expr () =
   | "let" -> let x = nat () in let a = expr () in LetIn (x, a, expr ())
   | "invoke" -> let e = expr () in let m = callee () in Invoke (e, m, list expr)
   | "begin" -> Begin (list expr)
+  | "break" -> Jump Break
+  | "continue" -> Jump Continue
+  | "throw" -> Throw (expr ())
+  | "try" ->
+      let e = expr () in
+      let handlers = list (fun () -> let cs = list nat in let x = nat () in ((cs, x), expr ())) in
+      Try (e, handlers, List.nth_opt (list expr) 0)
   | w -> unknown w
 
 let bounds () = let bound_k = match word () with "none" -> Unlimited | k -> Limit (nat_of (int_of_string k)) in { bound_k; unwind = nat () }
+
+let exceptions () =
+  let detail () = let f = field () in (f, match word () with "operand" -> BadOperand | "length" -> BadLength | w -> unknown w) in
+  let error why = let c = nat () in (why, (c, list detail)) in
+  match list nat with
+  | [] -> no_exceptions
+  | throwables ->
+      let errors = List.fold_left (fun all why -> error why :: all) [] [NullDereference; DivisionByZero; ClassCast; NegativeSize; OutOfBounds] in
+      { throwables; error_class = (fun why -> fst (List.assoc why errors)); details = (fun why -> snd (List.assoc why errors)) }
 
 let program () =
   let bodies = list expr in
   let entry = nat () in
   let entry_class = nat () in
-  { bodies; entry; entry_class; parameters = list field; numbers = int32 }
+  let parameters = list field in
+  { bodies; entry; entry_class; parameters; numbers = int32; errors = exceptions () }
 
 let location () = match word () with "roots" -> Roots | c -> Given (nat_of (int_of_string c), nat ())
 

@@ -15,7 +15,10 @@ let path_text s =
     let side letter = letter ^ if result then "1" else "0" in
     match kind with
     | Equality -> side "e" | Branch -> side "b" | NullCheck -> side "n" | ZeroCheck -> side "z" | ClassCheck -> side "c"
-    | Dispatch m -> if result then "d" ^ string_of_int (int_of m) else "" in
+    | BoundsCheck -> side "r" | Handler -> side "h"
+    | Recheck -> if result then "null again" else ""
+    | Dispatch m -> if result then "d" ^ string_of_int (int_of m) else ""
+    | UncaughtAs c -> if result then "u" ^ string_of_int (int_of c) else "" in
   String.concat "" (List.rev_map decision s.decisions) ^ "/" ^
   match s.regs.control with
   | Returned _ -> "returned"
@@ -23,9 +26,12 @@ let path_text s =
   | Failed AssertionFailure -> "assertion failure"
   | Failed DivisionByZero -> "division by zero"
   | Failed ClassCast -> "class cast failure"
+  | Failed NegativeSize -> "negative array size"
+  | Failed OutOfBounds -> "index out of bounds"
+  | Failed (Uncaught c) -> "uncaught exception " ^ string_of_int (int_of c)
   | Failed Excluded -> "excluded"
   | Failed Cut -> "cut"
-  | Failed Stuck | Eval _ | Return _ -> "stuck"
+  | Failed Stuck | Eval _ | Return _ | Leave _ -> "stuck"
 
 (* [fits] of Representation.v *)
 let fits input (s : lazy_store) =

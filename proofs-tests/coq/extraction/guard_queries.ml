@@ -8,7 +8,11 @@ let literal n = Printf.sprintf "#x%08x" (n land 0xffff_ffff)
 type scalar = Truth of string | Word of string
 let as_word = function Word a -> a | Truth c -> Smt.choice c (literal 1) (literal 0)
 let as_truth = function Truth c -> c | Word a -> Smt.equal a (literal 1)
-let of_field f make = if f.field_type = bool_type then Truth (make "Bool") else Word (make word)
+(* The types are bool, int and the lengths of arrays. A length outside its range counts as 0, as in [in_range]. *)
+let of_field f make =
+  if f.field_type = bool_type then Truth (make "Bool")
+  else if f.field_type = int_type then Word (make word)
+  else let n = make word in Word (Smt.choice (Smt.apply "bvule" [n; literal (Case.int_of_z (greatest f))]) n (literal 0))
 let select c a b =
   match a, b with Truth a, Truth b -> Truth (Smt.choice c a b) | _ -> Word (Smt.choice c (as_word a) (as_word b))
 
@@ -37,6 +41,7 @@ let rec scalar atom f =
   | Apply (op, f, g) ->
       match op, scalar atom f, scalar atom g with
       | SameScalar, Truth a, Truth b -> Truth (Smt.equal a b)
+      | InTheory (_, BitAnd), Truth a, Truth b -> Truth (Smt.all [a; b])
       | SameScalar, a, b -> Truth (Smt.equal (as_word a) (as_word b))
       | InTheory (_, o), a, b -> operation o (as_word a) (as_word b)
 and truth atom f = as_truth (scalar atom f)

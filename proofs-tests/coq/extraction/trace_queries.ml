@@ -41,27 +41,32 @@ let passes t = by_leaves (fun o -> function Some l -> string_of_bool (admits t l
 let functions = Hashtbl.create 16
 let input_field f o range = Smt.apply (Smt.cached functions f (fun () -> Smt.declare sort range)) [o]
 
+(* A base, and the condition under which it is accessed. *)
+type access = { condition : string; base : string }
+let hits o access = Smt.all [access.condition; same o access.base]
+
 (* The encoding of a trace. Its lists have the newest entry first. *)
 type encoded = {
   context : Smt.context;
-  reference_log : (field * (string * string)) list;
-  scalar_log : (field * (string * G.scalar)) list;
+  reference_log : (field * (access * string)) list;
+  scalar_log : (field * (access * G.scalar)) list;
   loaded : string list;
-  accessed : (field * string) list;
+  accessed : (field * access) list;
 }
 
-let of_field f entries = List.filter_map (fun (g, x) -> if g == f then Some x else None) entries
+let of_field f entries = List.filter_map (fun (g, x) -> if compare g f = 0 then Some x else None) entries
 let after_writes select log f o n original =
   let visible = List.filteri (fun i _ -> i < Case.int_of n) (List.rev (of_field f log)) in
-  List.fold_left (fun older (base, v) -> select (same o base) v older) original visible
+  List.fold_left (fun older (access, v) -> select (hits o access) v older) original visible
 
 let rec term e = function
   | Known l -> constant l
   | Load (f, base, n) ->
       let o = term e base in
       after_writes choice e.reference_log f o n (choice (allocated o) (constant Null) (input_field f o sort))
+  | Choice (c, a, b) -> (match G.truth (test e) c with "true" -> term e a | "false" -> term e b | c -> choice c (term e a) (term e b))
 
-let test e = function
+and test e = function
   | Same (a, b) -> G.Truth (same (term e a) (term e b))
   | Passes (r, t) -> G.Truth (passes t (term e r))
   | Content (f, base, n) ->
@@ -78,23 +83,25 @@ let has_room limits o = match limits.bound_k with Limit k -> Smt.apply "bvult" [
 
 let add limits e = function
   | Literal c -> { e with context = Smt.assume e.context (G.truth (test e) c) }
-  | Stored (f, base, Scalar v) -> { e with scalar_log = (f, (term e base, G.scalar (test e) v)) :: e.scalar_log }
-  | Stored (f, base, Ref r) ->
-      let o = term e base in
-      { e with reference_log = (f, (o, term e r)) :: e.reference_log; accessed = (f, o) :: e.accessed }
+  | Stored (c, f, base, v) ->
+      let access = { condition = G.truth (test e) c; base = term e base } in
+      (match v with
+       | Scalar v -> { e with scalar_log = (f, (access, G.scalar (test e) v)) :: e.scalar_log }
+       | Ref r -> { e with reference_log = (f, (access, term e r)) :: e.reference_log; accessed = (f, access) :: e.accessed })
   | Loaded (f, base, n) ->
       let o = term e base and r = term e (Load (f, base, n)) in
-      if List.mem r e.loaded && List.mem o (of_field f e.accessed) then e else
+      let access = { condition = "true"; base = o } in
+      if List.mem r e.loaded && List.mem access (of_field f e.accessed) then e else
       let typed = null_or_instance { admits_null = true; admitted_classes = classes_of f } (input_field f o sort) in
       let deeper = Smt.equal (depth_number r) (Smt.apply "bvadd" [depth_number o; small (S O)]) in
       let bounded = Smt.some (Smt.all [has_room limits o; deeper] :: allocated r :: List.map (same r) e.loaded) in
-      { e with context = Smt.assume e.context (Smt.all [typed; bounded]); loaded = r :: e.loaded; accessed = (f, o) :: e.accessed }
+      { e with context = Smt.assume e.context (Smt.all [typed; bounded]); loaded = r :: e.loaded; accessed = (f, access) :: e.accessed }
 
 let goal limits e = function
   | Holds c -> G.truth (test e) c
   | Edge (base, f) ->
       let o = term e base in
-      let touched = Smt.some (allocated o :: List.map (same o) (of_field f e.accessed)) in
+      let touched = Smt.some (allocated o :: List.map (hits o) (of_field f e.accessed)) in
       Smt.all [string_of_bool (has_classes f); Smt.negation (has_room limits o); Smt.negation touched]
 
 let may p limits =

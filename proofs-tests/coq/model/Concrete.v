@@ -13,6 +13,8 @@ Definition concrete_write (h : heap) (l : location) (f : field) (v : value locat
   | Scalar b => Heap (references h) (put (scalars h) (l, f) b)
   end.
 
+Definition write_when (b : bool) (h : heap) l f v : heap := if b then concrete_write h l f v else h.
+
 Definition concrete (input : heap) : policy location Z heap := {|
   certain l := l;
   constant b := b;
@@ -23,5 +25,8 @@ Definition concrete (input : heap) : policy location Z heap := {|
                   (fun u => in_range (snd u) (if is_allocated (fst u) then 0%Z else scalars input u));
   decide h b := [(h, Z.odd b)];
   read h l f := [(h, concrete_read h l f)];
-  write := concrete_write
+  write := concrete_write;
+  select b x y := if Z.odd b then x else y;
+  select_reference h b l0 l1 := [(h, if Z.odd b then l0 else l1)];
+  write_if h b l f v := [write_when (Z.odd b) h l f v]
 |}.

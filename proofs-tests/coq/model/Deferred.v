@@ -18,7 +18,7 @@ Section Deferred.
     | Some _ => (DeferredStore (Loaded f base n :: events s) (heaps_left_out s || may (events s) (Edge base f)), Ref (Load f base n))
     end.
 
-  Definition deferred_write (s : deferred_store) (base : term) (f : field) (v : deferred_value) := record (Stored f base v) s.
+  Definition deferred_write (s : deferred_store) (base : term) (f : field) (v : deferred_value) := record (Stored Yes f base v) s.
 
   (** A forced decision adds no literal, even if only the bound forces it. *)
   Definition deferred_sides (s : deferred_store) (c : formula test) : list (deferred_store * bool) :=
@@ -35,6 +35,9 @@ Section Deferred.
     initial := DeferredStore [] false;
     decide := deferred_sides;
     read s base f := [deferred_read s base f];
-    write := deferred_write
+    write := deferred_write;
+    select := if_then_else;
+    select_reference s c a b := [(s, Choice c a b)];
+    write_if s c base f v := [record (Stored c f base v) s]
   |}.
 End Deferred.

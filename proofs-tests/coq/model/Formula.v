@@ -8,23 +8,27 @@ Inductive formula (A : Type) :=
 Arguments Yes {A}. Arguments No {A}. Arguments Atom {A}. Arguments Not {A}. Arguments And {A}. Arguments Or {A}.
 Arguments Constant {A}. Arguments Apply {A}. Arguments Select {A}.
 
-Section Connectives.
-  Context {A : Type}.
-  Implicit Types f g : formula A.
+Section Value.
+  Context {A : Type} (atoms : A -> Z).
 
   (** The value of a scalar. On 0 and 1, these polynomials are the connectives. *)
-  Fixpoint compute (atoms : A -> Z) f : Z :=
+  Fixpoint compute (f : formula A) : Z :=
     match f with
     | Yes => 1
     | No => 0
     | Atom a => atoms a
-    | Not f => 1 - compute atoms f
-    | And f g => compute atoms f * compute atoms g
-    | Or f g => 1 - (1 - compute atoms f) * (1 - compute atoms g)
+    | Not f => 1 - compute f
+    | And f g => compute f * compute g
+    | Or f g => 1 - (1 - compute f) * (1 - compute g)
     | Constant a => a
-    | Apply op f g => meaning op (compute atoms f) (compute atoms g)
-    | Select c f g => if Z.odd (compute atoms c) then compute atoms f else compute atoms g
+    | Apply op f g => meaning op (compute f) (compute g)
+    | Select c f g => if Z.odd (compute c) then compute f else compute g
     end.
+End Value.
+
+Section Connectives.
+  Context {A : Type}.
+  Implicit Types f g : formula A.
 
   (** The truth of a guard, which is the lowest bit of its value. *)
   Fixpoint eval (atoms : A -> Z) f : bool :=

@@ -43,6 +43,15 @@ Section Lazy.
 
   Definition sat_symbols (f : formula place) : bool := sat (substitute (fun u => Atom (Symbol u)) f).
   Definition with_condition s c := LazyStore (fields s) (terms s) (discovered s) (choices s) c.
+  Definition lazy_decide s b := map (fun side => (with_condition s (fst side), snd side)) (sides sat_symbols (condition s) b).
+
+  (** A reference is one location, so a condition on references forks (certain/choose-element). One on scalars does not. *)
+  Definition lazy_select s b (l0 l1 : location) := map (fun side : _ * bool => (fst side, if snd side then l0 else l1)) (lazy_decide s b).
+  Definition lazy_write_if s b l f (v : lazy_value) : list lazy_store :=
+    match v with
+    | Ref _ => map (fun side : _ * bool => if snd side then lazy_write (fst side) l f v else fst side) (lazy_decide s b)
+    | Scalar x => [lazy_write s l f (Scalar (if_then_else b x (terms s (l, f))))]
+    end.
 
   Definition lazy : policy location (formula place) lazy_store := {|
     certain l := l;
@@ -52,8 +61,11 @@ Section Lazy.
     passes l t := truth_value (admits t l);
     initial := LazyStore (fun u => if is_allocated (fst u) then Some Null else None)
                          (fun u => if is_allocated (fst u) then No else Atom u) [this_of p] [] Yes;
-    decide s b := map (fun side => (with_condition s (fst side), snd side)) (sides sat_symbols (condition s) b);
+    decide := lazy_decide;
     read := lazy_read;
-    write := lazy_write
+    write := lazy_write;
+    select := if_then_else;
+    select_reference := lazy_select;
+    write_if := lazy_write_if
   |}.
 End Lazy.

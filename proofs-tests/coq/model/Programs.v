@@ -17,7 +17,7 @@ Definition figure_1 : program :=
            (Invoke (Var 0) (Direct 0) [ReadField (Var 1) next; Var 2])) in
   let call i := Invoke (Var 0) (Direct 0) [ReadField (Var 0) head; ReadField (Var 0) (data i)] in
   let run := If (call 0) (If (call 1) (BoolLiteral true) (BoolLiteral false)) (BoolLiteral false) in
-  Program [contains; run] 1 2 [] int32.
+  Program [contains; run] 1 2 [] int32 no_exceptions.
 
 (** An input of figure 1: this.head is a node, and every other reference is null. *)
 Definition one_node : heap := Heap (put (fun _ => Null) (Given 2 0, Field 2 (Classes [1])) (Given 1 1)) (fun _ => 0%Z).
@@ -46,9 +46,13 @@ Definition partly_written : program :=
   let same := Equal (Var 2) (Var 1) in
   let m := LetIn 2 (ReadField (Var 0) g)
              (Begin [WriteField (Some 1) f (Var 0); If (Equal (ReadField (Var 2) f) (Var 0)) same same]) in
-  Program [m] 0 0 [Field 0 (Classes [0])] int32.
+  Program [m] 0 0 [Field 0 (Classes [0])] int32 no_exceptions.
+
+(** a[i], of an array (class 1) with at most two references. The index is 0, 1 or 2. *)
+Definition one_element : program :=
+  Program [Binary (ReadElement (Array 1 (Classes [0]) 2)) (Var 1) (Var 2)] 0 0 [Field 0 (Classes [1]); Field 1 (Range 0 2)] int32 no_exceptions.
 
 (** if (this.next = null) null else this.next.next *)
 Definition second_node : program :=
   let next e := ReadField e (Field 0 (Classes [0])) in
-  Program [If (Equal (next (Var 0)) NullLiteral) NullLiteral (next (next (Var 0)))] 0 0 [] int32.
+  Program [If (Equal (next (Var 0)) NullLiteral) NullLiteral (next (next (Var 0)))] 0 0 [] int32 no_exceptions.

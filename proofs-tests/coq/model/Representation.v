@@ -15,6 +15,11 @@ Section Correspondence.
   | match_bound a b : values_match a b -> slots_match (Some a) (Some b).
   Definition envs_match (a : environment R1 B1) (b : environment R2 B2) := forall x, slots_match (a x) (b x).
 
+  Inductive abrupts_match : abrupt R1 -> abrupt R2 -> Prop :=
+  | match_jumping j : abrupts_match (Jumping j) (Jumping j)
+  | match_thrown a b : refs a b -> abrupts_match (Thrown a) (Thrown b)
+  | match_raised why object : abrupts_match (Raised why object) (Raised why object).
+
   Inductive frames_match : frame R1 B1 -> frame R2 B2 -> Prop :=
   | match_read f : frames_match (ReadOf f) (ReadOf f)
   | match_write x f : frames_match (WriteOf x f) (WriteOf x f)
@@ -31,13 +36,25 @@ Section Correspondence.
   | match_loop_test e0 e1 n : frames_match (LoopTest e0 e1 n) (LoopTest e0 e1 n)
   | match_loop_body e0 e1 n : frames_match (LoopBody e0 e1 n) (LoopBody e0 e1 n)
   | match_instance cs : frames_match (InstanceTestOf cs) (InstanceTestOf cs)
-  | match_cast cs : frames_match (CastOf cs) (CastOf cs).
+  | match_cast cs : frames_match (CastOf cs) (CastOf cs)
+  | match_length a r q i j x y : refs r q -> nums i j -> slots_match x y -> frames_match (LengthOf a r i x) (LengthOf a q j y)
+  | match_read_cases a r q i j n : refs r q -> nums i j -> frames_match (ReadCases a r i n) (ReadCases a q j n)
+  | match_base f : frames_match (BaseOf f) (BaseOf f)
+  | match_case b c x y : nums b c -> values_match x y -> frames_match (CaseOf b x) (CaseOf c y)
+  | match_write_cases a r q i j n : refs r q -> nums i j -> frames_match (WriteCases a r i n) (WriteCases a q j n)
+  | match_details why i j m n rest : nums i j -> nums m n -> frames_match (DetailsOf why i m rest) (DetailsOf why j n rest)
+  | match_throw : frames_match ThrowOf ThrowOf
+  | match_try handlers : frames_match (TryOf handlers) (TryOf handlers)
+  | match_finally e : frames_match (FinallyOf e) (FinallyOf e)
+  | match_pending_value a b : values_match a b -> frames_match (PendingValue a) (PendingValue b)
+  | match_pending_leave x y : abrupts_match x y -> frames_match (PendingLeave x) (PendingLeave y).
 
   Inductive controls_match : command R1 B1 -> command R2 B2 -> Prop :=
   | match_eval e : controls_match (Eval e) (Eval e)
   | match_return a b : values_match a b -> controls_match (Return a) (Return b)
   | match_returned a b : values_match a b -> controls_match (Returned a) (Returned b)
-  | match_failed why : controls_match (Failed why) (Failed why).
+  | match_failed why : controls_match (Failed why) (Failed why)
+  | match_leave x y : abrupts_match x y -> controls_match (Leave x) (Leave y).
 
   Inductive registers_match : registers R1 B1 -> registers R2 B2 -> Prop :=
   | match_registers c1 c2 e1 e2 k1 k2 calls n :
@@ -54,7 +71,10 @@ Definition points (v : valuation) (r : reference) (l : location) := forall t, ma
 
 Definition in_frame (r : reference) (k : frame reference guard) : Prop :=
   match k with
-  | RightOf _ v => v = Ref r
+  | RightOf _ v | CaseOf _ v | PendingValue v => v = Ref r
+  | LengthOf _ q _ stored => q = r \/ stored = Some (Ref r)
+  | ReadCases _ q _ _ | WriteCases _ q _ _ => q = r
+  | PendingLeave x => x = Thrown r
   | ArgumentOf _ done _ => In (Ref r) done
   | PopTo caller => exists x, caller x = Some (Ref r)
   | _ => False
@@ -62,7 +82,7 @@ Definition in_frame (r : reference) (k : frame reference guard) : Prop :=
 
 (** r is in the control, the environment, the continuation, or a field of an object that exists under v. *)
 Definition has_reference (v : valuation) (s : summary_state) (r : reference) : Prop :=
-  control (regs s) = Return (Ref r) \/ control (regs s) = Returned (Ref r) \/
+  control (regs s) = Return (Ref r) \/ control (regs s) = Returned (Ref r) \/ control (regs s) = Leave (Thrown r) \/
   (exists x, env (regs s) x = Some (Ref r)) \/
   (exists k, In k (kont (regs s)) /\ in_frame r k) \/
   (exists l f, holds v (exists_under (store s) l) = true /\ cells (store s) (l, f) = r).

@@ -118,6 +118,10 @@ Section Summary.
     end.
   Definition summary_write s (r : reference) f (v : summary_value) := fold_left (written f v) (objects s r) s.
 
+  (** * The cases of summary/read-element and summary/write-element *)
+  Definition summary_select s (b : guard) (r0 r1 : reference) : reference := live s (strengthen r0 b ++ strengthen r1 (neg b)).
+  Definition summary_write_if s (b : guard) (r : reference) f v := fold_left (written f v) (strengthen (objects s r) b) s.
+
   Definition summary_with read : policy reference guard summary_store := {|
     certain := only;
     constant := numeral;
@@ -129,7 +133,10 @@ Section Summary.
                             [this_of p] (fun l => truth_value (is_fixed l || same_location l (this_of p))) [] Yes;
     decide s b := map (fun side => (set_path s (fst side), snd side)) (sides sat (path s) b);
     read := read;
-    write := summary_write
+    write := summary_write;
+    select := if_then_else;
+    select_reference s b r0 r1 := [(s, summary_select s b r0 r1)];
+    write_if s b r f v := [summary_write_if s b r f v]
   |}.
   Definition summary := summary_with summary_read.
 

@@ -34,9 +34,18 @@ Definition divides (o : operation) : bool := match o with Quotient | Remainder =
 Inductive operator := SameScalar | InTheory (t : theory) (o : operation).
 Definition meaning (op : operator) (a b : Z) : Z := match op with SameScalar => Z.b2z (a =? b)%Z | InTheory t o => t o a b end.
 
-Inductive unary := LogicalNot | Negate | Complement | Absolute.
+(** An array is an object whose fields are its length and its elements. [longest] is --max-array-length. *)
+Record array := Array { array_class : class; element_type : type; longest : nat }.
+Definition length_field (a : array) : field := Field 0 (Range 0 (N.of_nat (longest a))).
+Definition element (a : array) (j : nat) : field := Field (1 + j) (element_type a).
+
+Inductive unary := LogicalNot | Negate | Complement | Absolute | NewArray (a : array).
 Inductive order := Less | LessEqual | Greater | GreaterEqual.
-Inductive binary := Equals | Arithmetic (o : operation) | Compare (o : order).
+Inductive binary :=
+| Equals | Arithmetic (o : operation) | Compare (o : order)
+| ReadElement (a : array) (* of an array and an index *)
+| WriteElement (a : array) (x : slot). (* of an index and a value *)
+Inductive jump := Break | Continue.
 
 (** No class overrides a [Direct] method. A dispatch table has each implementation with the classes that run it. *)
 Inductive callee := Static (m : method) | Direct (m : method) | Virtual (table : list (method * list class)).
@@ -63,16 +72,34 @@ Inductive expr :=
 | LetIn (x : slot) (e0 e1 : expr)
 | Invoke (e : expr) (m : callee) (arguments : list expr) (* the receiver of a static call is null *)
 | Begin (es : list expr)
-| Argument (f : field). (* an argument of the entry method; only the initial state has this form *)
+| Argument (f : field) (* an argument of the entry method; only the initial state has this form *)
+| Jump (j : jump)
+| Throw (e : expr)
+| Try (e : expr) (handlers : list (list class * slot * expr)) (finally : option expr).
 
 Definition BoolLiteral (b : bool) := ScalarLiteral (Z.b2z b).
+
+(** [Cut] is a bound. [Excluded] is a false assumption. [Stuck] is a type error or an unbound name. *)
+Inductive failure :=
+| NullDereference | DivisionByZero | ClassCast | NegativeSize | OutOfBounds (* run-time errors, which a handler may catch *)
+| AssertionFailure | Uncaught (c : class) | Excluded | Cut | Stuck.
+
+(** The class of a run-time error may have fields for the wrong index or size, and for the length of the array. *)
+Inductive detail := BadOperand | BadLength.
+Record exceptions := Exceptions {
+  throwables : list class; (* the concrete classes of Throwable *)
+  error_class : failure -> class;
+  details : failure -> list (field * detail)
+}.
+Definition no_exceptions := Exceptions [] (fun _ => 0) (fun _ => []).
 
 Record program := Program {
   bodies : list expr; (* by method *)
   entry : method;
   entry_class : class; (* of a static entry method: a class that no type has *)
   parameters : list field; (* of the entry method, as fields of the location [Roots] *)
-  numbers : theory
+  numbers : theory;
+  errors : exceptions
 }.
 
 (** The options --k and --unwind. [Unlimited] is --k none. *)

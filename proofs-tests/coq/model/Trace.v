@@ -6,21 +6,21 @@
 From Heapsum Require Export Inputs.
 
 (** [Load f base n] is base.f after the first n entries of the write log of f. [Content] is the same for a scalar field. *)
-Inductive term := Known (l : location) | Load (f : field) (base : term) (n : nat).
-Inductive test := Same (a b : term) | Passes (r : term) (t : class_test) | Content (f : field) (base : term) (n : nat).
+Inductive term := Known (l : location) | Load (f : field) (base : term) (n : nat) | Choice (c : formula test) (a b : term)
+with test := Same (a b : term) | Passes (r : term) (t : class_test) | Content (f : field) (base : term) (n : nat).
 Definition deferred_value := value term (formula test).
 
-(** A trace has the reads of references, the writes and the literals of a path, newest first. *)
+(** A trace has the reads of references, the writes and the literals of a path, newest first. A write happens where [when] holds. *)
 Inductive event :=
 | Loaded (f : field) (base : term) (n : nat)
-| Stored (f : field) (base : term) (v : deferred_value)
+| Stored (when : formula test) (f : field) (base : term) (v : deferred_value)
 | Literal (c : formula test).
 Definition trace := list event.
 
 Fixpoint write_log (f : field) (t : trace) : list (term * deferred_value) :=
   match t with
   | [] => []
-  | Stored g base v :: older => if field_eq f g then (base, v) :: write_log f older else write_log f older
+  | Stored _ g base v :: older => if field_eq f g then (base, v) :: write_log f older else write_log f older
   | _ :: older => write_log f older
   end.
 
@@ -28,14 +28,19 @@ Fixpoint write_log (f : field) (t : trace) : list (term * deferred_value) :=
 Section Values.
   Context (version : field -> nat -> heap).
 
-  Fixpoint object_of (r : term) : location :=
-    match r with Known l => l | Load f base n => references (version f n) (object_of base, f) end.
-  Definition test_value (x : test) : Z :=
+  Definition test_with (object_of : term -> location) (x : test) : Z :=
     match x with
     | Same a b => Z.b2z (same_location (object_of a) (object_of b))
     | Passes r t => Z.b2z (admits t (object_of r))
     | Content f base n => scalars (version f n) (object_of base, f)
     end.
+  Fixpoint object_of (r : term) : location :=
+    match r with
+    | Known l => l
+    | Load f base n => references (version f n) (object_of base, f)
+    | Choice c a b => if Z.odd (compute (test_with object_of) c) then object_of a else object_of b
+    end.
+  Definition test_value := test_with object_of.
   Definition value_of (v : deferred_value) : value location Z :=
     match v with Ref r => Ref (object_of r) | Scalar c => Scalar (compute test_value c) end.
 End Values.
@@ -49,21 +54,22 @@ Section Models.
   Fixpoint versions (t : trace) : field -> nat -> heap :=
     match t with
     | [] => fun _ _ => initial (concrete input)
-    | Stored g base v :: older =>
+    | Stored when g base v :: older =>
         let before := versions older in
         fun f n => if field_eq f g
                    then if n <=? length (write_log f older) then before f n
-                        else concrete_write (before f n) (object_of before base) f (value_of before v)
+                        else write_when (eval (test_value before) when) (before f n) (object_of before base) f (value_of before v)
                    else before f n
     | _ :: older => versions older
     end.
   Notation object t := (object_of (versions t)).
+  Notation truth t := (eval (test_value (versions t))).
 
   (** The input after all writes of the trace. *)
   Fixpoint heap_after (t : trace) : heap :=
     match t with
     | [] => initial (concrete input)
-    | Stored f base v :: older => concrete_write (heap_after older) (object older base) f (value_of (versions older) v)
+    | Stored when f base v :: older => write_when (truth older when) (heap_after older) (object older base) f (value_of (versions older) v)
     | _ :: older => heap_after older
     end.
 
@@ -95,7 +101,8 @@ Section Models.
   Fixpoint touched (t : trace) : place -> bool :=
     match t with
     | [] => fun u => is_allocated (fst u)
-    | (Loaded f base _ | Stored f base (Ref _)) :: older => put (touched older) (object older base, f) true
+    | Loaded f base _ :: older => put (touched older) (object older base, f) true
+    | Stored when f base (Ref _) :: older => if truth older when then put (touched older) (object older base, f) true else touched older
     | _ :: older => touched older
     end.
 

@@ -88,12 +88,14 @@ Section Bisimulation.
     { inversion 1 as [l ? [T P] |]; exists l; split; auto. right; now apply M. }
     assert (Env : forall e1 e2 x, envs_match refs nums e1 e2 -> e2 x = Some (Ref r) -> goal).
     { intros e1 e2 x E X; specialize (E x); rewrite X in E; inversion E; eauto. }
+    assert (Ref_ : forall l, refs l r -> goal) by (intros l L; apply (Val (Ref l)); now constructor).
+    assert (Exn : forall x, abrupts_match refs x (Thrown r) -> goal) by (inversion 1; eauto).
     unfold has_reference in Has; destruct Regs as [c1 c2 e1 e2 k1 k2 calls n C E K]; simpl in Has.
-    destruct Has as [-> | [-> | [[x X] | [(k & I & F) | (l & f & X & <-)]]]]; try (inversion C; now eauto); eauto.
-    - destruct (Forall2_in _ _ _ _ K I) as [j J]; destruct J as [| | | | | | |? ? ? ? A| | | | | | | |]; simpl in F; try easy.
-      + subst; eauto.
-      + destruct (Forall2_in _ _ _ _ A F); eauto.
+    destruct Has as [-> | [-> | [-> | [[x X] | [(k & I & F) | (l & f & X & <-)]]]]]; try (inversion C; now eauto); eauto.
+    - destruct (Forall2_in _ _ _ _ K I) as [j J]; destruct J; simpl in F; try easy; try (subst; now eauto).
+      + match goal with A : Forall2 _ _ _ |- _ => destruct (Forall2_in _ _ _ _ A F); eauto end.
       + destruct F; eauto.
+      + destruct F; subst; eauto. match goal with X : slots_match _ _ _ _ |- _ => inversion X; eauto end.
     - exists (content (fields (store a) (l, f))); split; [now apply M, M|].
       destruct (fields (store a) (l, f)) eqn:F; auto. right; apply M, (closed_targets _ (lazy_closed _ _ _ M) _ _ F).
   Qed.

@@ -21,7 +21,7 @@ Section Unwind.
   Lemma resume_survives k v c : survives (resume concrete p limits k v c) (resume concrete p wider k v c).
   Proof.
     assert (Same : forall e, survives e e) by now intros e h d b.
-    destruct k as [| | | | | | |m vs []| | | | | | | |]; try apply Same; cbn [resume].
+    destruct k as [| | | | | | |m vs []| | | | | | | | | | | | | | | | | | |]; try apply Same; cbn [resume].
     - destruct m as [| |table]; [apply cut_survives | ..]; destruct (vs ++ [v]) as [|[r|] ?]; try apply Same;
         apply decision_survives; auto; [apply cut_survives|].
       induction table as [|[]]; [apply Same | apply decision_survives; [apply cut_survives | auto]].
@@ -42,7 +42,7 @@ Section Unwind.
     controls_match refs nums (control (regs b)) (control (regs c)) -> returns b || is_excluded b = true ->
     final concrete p wider c /\ returns c = returns b /\ is_excluded c = is_excluded b.
   Proof.
-    unfold returns, is_excluded; intros [Rc Ec] O Well; repeat split; auto; [apply reachable_wider; auto | ..]; destruct O as [| | |[]]; easy.
+    unfold returns, is_excluded; intros [Rc Ec] O Well; repeat split; auto; [apply reachable_wider; auto | ..]; destruct O as [| | |[]|]; easy.
   Qed.
 End Unwind.
 
@@ -64,7 +64,7 @@ Section Coverage.
       intros [[A B] | L].
       - destruct (sides_complete _ symbol (sat_symbols_decides sat Hsat) _ b (valuation_of input s) A) as (g & I & G).
         eexists; split; [apply in_map, I | left; now split].
-      - simpl; destruct (sides_cases (sat_symbols sat) (condition s) b) as [[_ ->] | [[_ ->] | ->]];
+      - simpl; unfold lazy_decide; destruct (sides_cases (sat_symbols sat) (condition s) b) as [[_ ->] | [[_ ->] | ->]];
           repeat destruct (sat_symbols _ _); (eexists; split; [now left | now right]).
     Qed.
 
@@ -85,7 +85,7 @@ Section Coverage.
 
     Lemma perform_follows e : forall s d, follows s -> exists a, In a (perform lazy e s d) /\ follows (store a).
     Proof.
-      induction e as [c | kind b y IHy n IHn | l f c | l f x c]; intros s d F; cbn [perform].
+      induction e as [c | kind b y IHy n IHn | l f c | l f x c | b l0 l1 c | b l f x c]; intros s d F; cbn [perform].
       - eexists; split; [now left | exact F].
       - destruct (decide_follows s b F) as ([t side] & I & G).
         assert (exists a, In a (perform lazy (if side then y else n) t ((kind, side) :: d)) /\ follows (store a)) as (a & ? & ?)
@@ -93,6 +93,9 @@ Section Coverage.
         exists a; split; auto. apply in_flat_map; now exists (t, side).
       - destruct (read_follows s l f F) as (x & I & G); eexists; split; [apply in_map, I | exact G].
       - eexists; split; [now left | destruct x; exact F].
+      - destruct (decide_follows s b F) as (x & I & G); eexists; split; [apply in_map, in_map, I | exact G].
+      - destruct x; [|eexists; split; [now left | exact F]].
+        destruct (decide_follows s b F) as ([t side] & I & G); eexists; split; [apply in_map, in_map, I | now destruct side].
     Qed.
 
     Lemma step_follows a : follows (store a) -> ended a = false -> exists a', In a' (step lazy p limits a) /\ follows (store a').

@@ -28,7 +28,8 @@ Section DeferredExactness.
     exists c; split; [split; auto; now rewrite <- (match_ended _ _ _ _ Regc), (match_ended _ _ _ _ Regs)|].
     split; [congruence | split].
     - destruct Regs as [? ? ? ? ? ? ? ? C _ _]; inversion Regc as [? ? ? ? ? ? ? ? C' _ _]; simpl.
-      destruct C as [| ? ? V | ? ? V |]; inversion C' as [| ? ? V' | ? ? V' |]; constructor;
+      destruct C as [| ? ? V | ? ? V | | ? ? V]; inversion C' as [| ? ? V' | ? ? V' | | ? ? V']; constructor;
+        [.. | destruct V as [| ? ? [_ V] |]; inversion V' as [| ? ? [_ ?] |]; constructor; subst; exact (V h [] Ha)];
         destruct V as [? ? [_ V] | ? ? V]; inversion V' as [? ? [_ ?] |]; constructor; subst; exact (V h [] Ha).
     - intros [o f]; destruct (A h Ha) as [_ M Depth _ _ _], (depth p h (events (store b)) o) eqn:D.
       + apply Depth in D as (l & T & <- & _). now rewrite (h_fields _ _ M), (h_fields _ _ W), <- (h_terms _ _ M), <- (h_terms _ _ W).

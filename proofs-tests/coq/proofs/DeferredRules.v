@@ -147,12 +147,16 @@ Section DeferredRules.
     eexists; split; [apply in_map, in_initialise; eauto | auto].
   Qed.
 
-  Lemma write_agrees x y :
+  Lemma write_agrees c x y :
     values_match (fun z q => there s z /\ object t q = at_ z) (fun z c => scalar t c = compute (scalar_at h) z) x y ->
-    agree (lazy_write s l f x) (deferred_write t r f y).
+    agree (if truth t c then lazy_write s l f x else s) (record (Stored c f r y) t).
   Proof.
-    intros V; split; try (destruct A, V; assumption).
+    intros V; destruct (truth t c) eqn:C; split; try (destruct A, V; assumption); cbn [events record heap_after touched]; rewrite C; auto.
     - cbn; rewrite Base; apply concrete_write_matches; auto. destruct V as [? ? [] |]; constructor; auto.
     - destruct V; [apply touch_agrees, put_defined | exact Touched].
+    - now destruct y.
   Qed.
+
+  Lemma same_value_agrees x : compute (scalar_at h) x = compute (scalar_at h) (terms s (l, f)) -> agree (lazy_write s l f (Scalar x)) t.
+  Proof. intros E; split; try (destruct A; assumption). now apply same_value_matches. Qed.
 End DeferredRules.

@@ -60,15 +60,58 @@ Section DeferredSteps.
       intros h later I; destruct (R h I) as [_ V]; simpl; rewrite version_stays, Base, <- (Base h []) by auto; now inversion V.
   Qed.
 
+  Lemma record_continues e t : continues t (record e t).
+  Proof. split; [now exists [e] | auto]. Qed.
+
+  Lemma values_now s t x y h : input_of s h -> values_match (refs s t) (nums s t) x y ->
+    values_match (fun z q => there s z /\ object_of (versions h (events t)) q = object_at h z)
+                 (fun z c => compute (test_value (versions h (events t))) c = compute (scalar_at h) z) x y.
+  Proof. intros H [? ? [? V] | ? ? V]; constructor; [split; auto|]; exact (V h [] H). Qed.
+
+  (** The lazy policy alone forks on the condition of a case. On the inputs of each side, the condition has that side's value. *)
+  Lemma split_agrees s t b c x : all_agree s t -> nums s t b c -> In x (decide lazy s b) ->
+    refines s (fst x) /\ all_agree (fst x) t /\
+    forall h later, input_of (fst x) h -> eval (test_value (versions h (later ++ events t))) c = snd x.
+  Proof.
+    intros A B X; assert (L := proj1 (keeps_refines sat p limits s) _ _ _ (refines_refl s) X); split; [exact L | split].
+    - intros h H; assert (H0 := input_earlier _ _ _ L H). apply in_map_iff in X as (z & <- & _); apply condition_agrees, H; auto.
+    - intros h later H; rewrite (lazy_side_is_right _ _ _ _ X H); apply same_truth, B, (input_earlier _ _ _ L H).
+  Qed.
+
+  Lemma choices_agree s t b g l0 l1 r0 r1 c d x w : all_agree s t -> nums s t b g -> refs s t l0 r0 -> refs s t l1 r1 ->
+    registers_match (refs s t) (nums s t) c d -> In x (decide lazy s b) ->
+    instance_of (State (yields (Ref (if snd x then l0 else l1)) c) (fst x) w) (State (yields (Ref (Choice g r0 r1)) d) t w).
+  Proof.
+    intros A B T0 T1 M X; destruct (split_agrees _ _ _ _ _ A B X) as (L & A' & G); assert (C := continues_refl t).
+    apply (term_later _ _ _ _ _ _ L C) in T0 as [T0 V0], T1 as [T1 V1]; split; [exact A' | split; auto].
+    destruct (registers_later _ _ _ _ _ _ L C M); do 3 (constructor; auto); split; [now destruct (snd x)|].
+    intros h later I; simpl; rewrite <- eval_compute, (G h later I : eval (test_with _ _) g = _); destruct (snd x); auto.
+  Qed.
+
+  Lemma conditional_writes_agree s t b g l r f x y c d u w : all_agree s t -> nums s t b g -> refs s t l r ->
+    values_match (refs s t) (nums s t) x y -> registers_match (refs s t) (nums s t) c d -> In u (write_if lazy s b l f x) ->
+    instance_of (State c u w) (State d (record (Stored g f r y) t) w).
+  Proof.
+    intros A B T V M U; assert (L := proj2 (proj2 (proj2 (proj2 (keeps_refines sat p limits s)))) _ _ _ _ _ _ (refines_refl s) U).
+    split; [|split; auto; revert M; apply registers_later; [exact L | apply record_continues]]. cbn [store]; intros h H.
+    assert (H0 := input_earlier _ _ _ L H); destruct T as [T Base]; specialize (Base h [] H0); apply (values_now _ _ _ _ h H0) in V.
+    destruct V as [z q [Z V] | x y V]; [apply in_map_iff in U as (side & <- & X) | destruct U as [<- | []]].
+    - destruct (split_agrees _ _ _ _ _ A B X) as (L' & A' & G); assert (H' : input_of (fst side) h) by now destruct (snd side).
+      rewrite <- (G h [] H'); apply write_agrees; [| | | constructor]; eauto using refines_there.
+    - assert (If := compute_if (scalar_at h) b x (terms s (l, f))); rewrite <- (same_truth _ _ _ _ (B h [] H0)) in If; simpl in If.
+      assert (Next := fun x => write_agrees p limits h s t l r f (A h H0) T Base g (Scalar x) (Scalar y)).
+      destruct (eval _ g); [apply Next; constructor; congruence|].
+      apply same_value_agrees; auto. apply (Next x); now constructor.
+  Qed.
+
   Lemma writes_agree s t l r f x y c d w : all_agree s t -> refs s t l r -> l <> Null ->
     values_match (refs s t) (nums s t) x y -> registers_match (refs s t) (nums s t) c d ->
     instance_of (State c (write lazy s l f x) w) (State d (write deferred t r f y) w).
   Proof.
-    intros A [T Base] N V M; assert (L := proj2 (proj2 (keeps_refines sat p limits s)) s l f x (refines_refl s)).
+    intros A [T Base] N V M; assert (L := proj1 (proj2 (proj2 (keeps_refines sat p limits s))) s l f x (refines_refl s)).
     split; [|split; auto].
-    - intros h H%(input_earlier _ _ _ L); apply (write_agrees p limits h s t l r f (A h H) T (Base h [] H)).
-      destruct V as [? ? [? V] | ? ? V]; constructor; [split; auto|]; exact (V h [] H).
-    - revert M; apply registers_later; auto. apply (proj2 (proj2 (keeps_continues may t))), continues_refl.
+    - intros h H%(input_earlier _ _ _ L); now apply (write_agrees p limits h s t l r f (A h H) T (Base h [] H) Yes), values_now.
+    - revert M; apply registers_later; auto. apply record_continues.
   Qed.
 
   (** The lazy successor that an input selects. If the input exceeds k in this step, the successor has other inputs. *)
@@ -85,11 +128,25 @@ Section DeferredSteps.
     intros H I; split; intros ? [<- | []] _; (eexists; split; [now left | auto]). split; [|split]; auto. now apply agree_edge, I.
   Qed.
 
+  Lemma several_successors h xs b : (forall a, In a xs -> instance_of a b) -> (exists a, In a xs /\ input_of (store a) h) ->
+    successors_agree h xs [b].
+  Proof.
+    intros All (a & A & H); split; [intros x X _; exists b; simpl; auto | intros ? [<- | []] _].
+    exists a; split; auto. split; [|split]; auto. now apply agree_edge, All.
+  Qed.
+
+  Lemma side_of_input s b h : input_of s h -> exists x, In x (decide lazy s b) /\ input_of (fst x) h.
+  Proof.
+    intros (Ty & G & Fit); destruct (sides_complete _ symbol (sat_symbols_decides sat Hsat) _ b (valuation_of h s) G) as (g & K & G').
+    eexists; split; [apply in_map, K | exact (conj Ty (conj G' Fit))].
+  Qed.
+
   Lemma perform_agrees h s0 t0 e1 e2 : effects_match (refs s0 t0) (nums s0 t0) (nums s0 t0) e1 e2 ->
     forall s t w, refines s0 s -> continues t0 t -> all_agree s t -> input_of s h ->
     successors_agree h (perform lazy e1 s w) (perform deferred e2 t w).
   Proof.
-    induction 1 as [c d M | kind b c y1 n1 y2 n2 B _ IHy _ IHn | l r f c d T N M | l r f x y c d T N V M];
+    induction 1 as [c d M | kind b c y1 n1 y2 n2 B _ IHy _ IHn | l r f c d T N M | l r f x y c d T N V M |
+                    b g l0 l1 r0 r1 c d B T0 T1 M | b g l r f x y c d B T N V M];
       intros s t w L C A H; cbn [perform]; try apply (registers_later _ _ _ _ _ _ L C) in M; try apply (term_later _ _ _ _ _ _ L C) in T.
     - now apply one_successor.
     - apply (test_later _ _ _ _ _ _ L C) in B; assert (Model := agree_model _ _ _ _ _ (A h H)); assert (E := same_truth _ _ _ _ (B h [] H)); simpl in E.
@@ -115,6 +172,14 @@ Section DeferredSteps.
         generalize (read_left_out p limits h s t l r f (A h H) T Base x), X; unfold deferred_read, lazy_read.
         destruct (field_class f); [intros Out; now apply Out | intros _ [<- | []]; now apply agree_edge, A].
     - apply one_successor; [now destruct x | apply writes_agree; auto]. revert V; apply values_weaken; eauto using term_later, test_later.
+    - apply several_successors.
+      + intros a (? & <- & (x & <- & X)%in_map_iff)%in_map_iff; apply (choices_agree s t b); eauto using term_later, test_later.
+      + destruct (side_of_input s b h H) as (x & X & I); eexists; split; [apply in_map, in_map, X | exact I].
+    - apply several_successors.
+      + intros a (u & <- & U)%in_map_iff; apply (conditional_writes_agree s t b g l r f x); eauto using test_later.
+        revert V; apply values_weaken; eauto using term_later, test_later.
+      + destruct x; [|eexists; split; [now left | exact H]].
+        destruct (side_of_input s b h H) as ([u side] & X & I); eexists; split; [apply in_map, in_map, X | now destruct side].
   Qed.
 
   Theorem steps_agree h a b : instance_of a b -> input_of (store a) h ->
@@ -129,6 +194,7 @@ Section DeferredSteps.
     - intros ? ? ? ? [T X] [U Y] g later G; simpl; now rewrite compute_truth, X, Y, (same_objects_at _ _ _ _ (proj2 G)).
     - intros ? ? ? [T X] g later G; simpl; now rewrite compute_truth, X, (admits_at _ _ _ _ (proj2 G)).
     - auto.
+    - intros ? ? ? ? ? ? B X Y k later G; simpl; now rewrite !compute_if, !eval_compute, B, X, Y.
   Qed.
 
   Lemma start_is_instance : instance_of (start lazy p) (start deferred p).

@@ -127,22 +127,35 @@ Section Exactness.
     - intros o g X; rewrite put_other; [now destruct M; auto|]. intros [= -> ->]; now apply (X l).
   Qed.
 
+  Lemma same_value_matches s h l f x : heaps_match s h -> there s l ->
+    compute (scalar_at input) x = compute (scalar_at input) (terms s (l, f)) -> heaps_match (lazy_write s l f (Scalar x)) h.
+  Proof.
+    intros M T E; split; try (destruct M; assumption); cbn [lazy_write terms].
+    - destruct (h_closed _ _ M); now split.
+    - intros m g X; rewrite <- (h_terms _ _ M m g X); unfold put; now destruct (place_eq _ _) as [-> |].
+    - intros m g X; rewrite put_other; [now destruct M; auto|]. now intros [= -> ->].
+  Qed.
+
+  Lemma split_keeps_run s h b : runs_on s h -> let is_right x := runs_on (fst x) h /\ snd x = eval (scalar_at input) b in
+    (forall x, In x (decide lazy s b) -> fits (fst x) -> is_right x) /\ exists x, In x (decide lazy s b) /\ is_right x.
+  Proof.
+    intros [M One]; assert (SS := sat_symbols_decides sat Hsat); set (v := Valuation (fun _ => Null) (number_at input)).
+    assert (Side : forall g, eval (scalar_at input) g = true -> runs_on (with_condition s g) h).
+    { intros g G; split; auto; destruct M as [[] (? & ? & ?) ? ? ? ? ?]; split; auto; split; auto. }
+    split; [intros x ([g side] & <- & I)%in_map_iff [O _]; split; [now apply Side | exact (sides_sound _ symbol SS _ _ _ _ v I O)]|].
+    destruct (sides_complete _ symbol SS (condition s) b v) as (g & J & G); [apply M|]. eexists; split; [apply in_map, J | simpl; auto].
+  Qed.
+
   Lemma concrete_operations :
     operations_match sat p limits (concrete input) (scalar_at input) (fun l o => at_ l = o) (fun b => b) runs_on fits (fun _ => admitted).
   Proof.
-    assert (SS := sat_symbols_decides sat Hsat); set (v := Valuation (fun _ => Null) (number_at input)).
     split; auto.
     - now intros [].
     - intros s h a b r q [M _] A B <- <-; simpl; rewrite odd_b2z; apply (same_objects_at s); auto; apply M.
     - intros s h l r t [M _] T <-; simpl; rewrite odd_b2z; apply (admits_at s); auto; apply M.
-    - intros s h b c [M One] E; cbn [decide concrete]; rewrite <- E.
-      assert (Both : forall g, eval (scalar_at input) g = true -> runs_on (with_condition s g) h).
-      { intros g G; split; auto; destruct M as [[] (? & ? & ?) ? ? ? ? ?]; split; auto; split; auto. }
-      split.
-      + intros z I O; apply in_map_iff in I as ([g side] & <- & I); destruct O as [O _].
-        apply (sides_sound _ symbol SS _ _ _ _ v) in I; auto. eexists; split; [now left | simpl; auto].
-      + intros z [<- | []] _; destruct (sides_complete _ symbol SS (condition s) b v) as (g & J & G); [apply M|].
-        eexists; split; [apply in_map, J | simpl; auto].
+    - intros s h b c On E; cbn [decide concrete]; rewrite <- E; destruct (split_keeps_run s h b On) as [All Some]; split.
+      + intros x I O; destruct (All x I O); eexists; split; [now left | auto].
+      + intros z [<- | []] _; destruct Some as (x & I & ? & ?); eauto.
     - intros s h l r f On T <- N; pose proof On as [M One]; cbn [read Lazy.lazy concrete]; unfold lazy_read, concrete_read.
       destruct (field_class f); [|apply paired_one; split; auto; constructor; now apply (h_terms _ _ M)].
       rewrite (h_fields _ _ M l f T); destruct (fields s (l, f)) eqn:E.
@@ -158,8 +171,13 @@ Section Exactness.
         eexists; split; [apply in_map, in_initialise; eauto|]; split; [now apply Chosen|].
         constructor; split; [now apply (offered_there limits) | apply (proj1 (proj2 F)); now left].
     - intros s h l r f x y [M One] T <- _ V; split; [now apply concrete_write_matches | now destruct x].
+    - exact split_keeps_run.
+    - intros s h c a b r q _ <- <-; eexists; split; [reflexivity | now destruct (Z.odd c)].
+    - intros h c r f y; eexists; split; [reflexivity|]. intros s l [M One] T <- _ x V; destruct (Z.odd c); [|easy].
+      split; [now apply concrete_write_matches | now destruct x].
+    - intros s h l f x [M One] T E; split; [now apply same_value_matches | exact One].
     - exact fits_earlier.
-    - intros s; split; [|split]; auto.
+    - intros s; unfold keeps; auto 6.
   Qed.
 
   Lemma initial_heaps : heaps_match (initial lazy) h0.
@@ -199,8 +217,8 @@ Section Exactness.
     exists c; split; [split; auto; now rewrite <- (match_ended _ _ _ _ Regc), (match_ended _ _ _ _ Regs)|].
     split; [congruence | | |].
     - destruct Regs as [? ? ? ? ? ? ? ? C _ _]; inversion Regc as [? ? ? ? ? ? ? ? C' _ _]; simpl.
-      destruct C as [| ? ? V | ? ? V |]; inversion C' as [| ? ? V' | ? ? V' |]; constructor;
-        (destruct V as [l ? [_ ?] |]; inversion V' as [? ? [_ ?] |]; constructor; [now exists l | congruence]).
+      destruct C as [| ? ? V | ? ? V | | ? ? V]; inversion C' as [| ? ? V' | ? ? V' | | ? ? V']; constructor;
+        destruct V; inversion V'; constructor; unfold stands_for; intuition (eauto; congruence).
     - intros l f T; apply Obj in T; split; [rewrite <- (same_contents _ _ _ M), Bits; now apply (h_terms _ _ W)|].
       exists (content (fields (store a) (l, f))); split; [now apply M|]. rewrite (h_fields _ _ W l f T).
       destruct (fields (store a) (l, f)) eqn:F; auto; cbn [content]. destruct (location_eq _ _) as [E |]; auto.

@@ -67,3 +67,8 @@ Lemma second_node_reports :
                (explore P second_node limits 100 [start P second_node] []) in
   report 1 = Some [(true, true); (false, true)] /\ report 2 = Some [(false, true); (false, true)].
 Proof. split; vm_compute; reflexivity. Qed.
+
+Lemma one_element_counts : let limits := Bounds 2 1 in
+  option_map (@length flow) (flows (summary solve one_element limits) one_element limits 200) = Some 3 /\
+  option_map (@length flow) (flows (lazy solve one_element limits) one_element limits 200) = Some 8.
+Proof. split; vm_compute; reflexivity. Qed.

@@ -50,10 +50,13 @@ Section LazyStores.
     (forall s l f t new, I s -> fields s (l, f) = None -> I (fst (choose s (l, f) t new))) ->
     (forall s l f v, I s -> I (lazy_write s l f v)) -> keeps lazy I.
   Proof.
-    intros Hd Hc Hw; split; [|split]; simpl; auto.
-    - intros s b x Hs H; apply in_map_iff in H as ([c y] & <- & H); simpl; eauto.
+    intros Hd Hc Hw; assert (Side : forall s b x, I s -> In x (lazy_decide sat s b) -> I (fst x)).
+    { intros s b x Hs H; apply in_map_iff in H as ([c y] & <- & H); simpl; eauto. }
+    repeat split; simpl; auto.
     - intros s l f x Hs; unfold lazy_read; destruct (field_class f), (fields s (l, f)) eqn:E; try (now intros [<- | []]).
       intros H; apply in_map_iff in H as (y & <- & H); apply in_initialise in H as (t & new & _ & ->); now apply Hc.
+    - intros s b r q x Hs (y & <- & H)%in_map_iff; simpl; eauto.
+    - intros s b l f [r | x] t Hs; [intros (y & <- & H)%in_map_iff; destruct (snd y) | intros [<- | []]]; eauto.
   Qed.
 
   (** A later store says all that an earlier one says. *)
@@ -63,6 +66,9 @@ Section LazyStores.
 
   Lemma refines_refl s : refines s s.
   Proof. repeat split; auto using incl_refl. Qed.
+
+  Lemma refines_trans s t u : refines s t -> refines t u -> refines s u.
+  Proof. intros (? & ? & ?) (? & ? & ?); repeat split; eauto using incl_tran. Qed.
 
   Lemma keeps_refines s0 : keeps lazy (refines s0).
   Proof.

@@ -33,6 +33,17 @@ Section Lockstep.
       results (fun x y => W (fst x) (fst y) /\ values_match (refs (fst x)) nums (snd x) (snd y)) (read lazy s l f) (read Q t r f);
     op_write : forall s t l r f x y, W s t -> there s l -> stands l r -> l <> Null -> values_match (refs s) nums x y ->
       W (write lazy s l f x) (write Q t r f y);
+    op_select : forall c x y, is (select Q c x y) = if truth c then is x else is y;
+    (* The lazy policy alone forks on the condition of a case. *)
+    op_split : forall s t b, W s t -> let is_right x := W (fst x) t /\ snd x = eval atoms b in
+      (forall x, In x (decide lazy s b) -> ok1 (fst x) -> is_right x) /\ exists x, In x (decide lazy s b) /\ is_right x;
+    op_select_reference : forall s t c a b r q, W s t -> stands a r -> stands b q ->
+      exists z, select_reference Q t c r q = [(t, z)] /\ stands (if truth c then a else b) z;
+    op_write_if : forall t c r f y, exists u, write_if Q t c r f y = [u] /\
+      forall s l, W s t -> there s l -> stands l r -> l <> Null ->
+      forall x, values_match (refs s) nums x y -> W (if truth c then write lazy s l f x else s) u;
+    op_same_value : forall s t l f x, W s t -> there s l -> compute atoms x = compute atoms (terms s (l, f)) ->
+      W (write lazy s l f (Scalar x)) t;
     ok1_earlier : forall s t, refines s t -> ok1 t -> ok1 s;
     ok2_earlier : forall s, keeps Q (fun t => ok2 t -> ok2 s)
   }.
@@ -45,11 +56,25 @@ Section Lockstep.
   Lemma later s s' c d : refines s s' -> registers_match (refs s) nums c d -> registers_match (refs s') nums c d.
   Proof. intros H; apply registers_weaken; auto; intros ? ? []; eauto using refines_there. Qed.
 
+  (** Of the sides of the lazy policy, the one that is true matches the only successor of the other policy. *)
+  Lemma split_matches s t b (next : lazy_store * bool -> lazy_state) other : W s t ->
+    (forall x, refines (fst x) (store (next x))) ->
+    (forall u, refines s u -> W u t -> in_lockstep (next (u, eval atoms b)) other) -> successors (map next (decide lazy s b)) [other].
+  Proof.
+    intros HW L Next; destruct (op_split Hops s t b HW) as [All Some].
+    assert (Side : forall x, In x (decide lazy s b) -> W (fst x) t /\ snd x = eval atoms b -> in_lockstep (next x) other).
+    { intros [u side] I [U E]; simpl in E; subst side. exact (Next u (proj1 (keeps_refines sat p limits s) _ _ _ (refines_refl s) I) U). }
+    split; [intros a (x & <- & I)%in_map_iff O | intros ? [<- | []] _; destruct Some as (x & I & X)].
+    - exists other; split; [now left|]. apply Side, All; eauto using (ok1_earlier Hops).
+    - exists (next x); auto using in_map.
+  Qed.
+
   Lemma perform_matches s0 e1 e2 : effects_match (refs s0) nums tests e1 e2 ->
     forall s t h, refines s0 s -> W s t -> successors (perform lazy e1 s h) (perform Q e2 t h).
   Proof.
-    destruct (keeps_refines sat p limits s0) as (Kd & Kr & Kw).
-    induction 1 as [c d M | kind b c y1 n1 y2 n2 E _ IHy _ IHn | l r f c d [T P] N M | l r f x y c d [T P] N V M];
+    destruct (keeps_refines sat p limits s0) as (Kd & Kr & Kw & _).
+    induction 1 as [c d M | kind b c y1 n1 y2 n2 E _ IHy _ IHn | l r f c d [T P] N M | l r f x y c d [T P] N V M |
+                    b g l0 l1 r0 r1 c d E [T0 P0] [T1 P1] M | b g l r f x y c d E [T P] N V M];
       intros s t h L HW; cbn [perform].
     - apply paired_one; repeat split; simpl; eauto using later.
     - destruct (op_decide Hops _ _ _ _ HW E) as [F G].
@@ -72,6 +97,20 @@ Section Lockstep.
         destruct (later _ _ _ _ (Kr _ _ _ _ L I) M); repeat constructor; auto.
     - apply paired_one; repeat split; cbn [store regs]; [|eapply later; eauto].
       apply Hops; eauto using refines_there. revert V; apply values_weaken; auto; intros ? ? []; eauto using refines_there.
+    - destruct (op_select_reference Hops _ _ g _ _ _ _ HW P0 P1) as (z & -> & Z); cbn [select_reference Lazy.lazy map].
+      unfold lazy_select; rewrite map_map; apply (split_matches s t); auto using refines_refl.
+      intros u U%(refines_trans _ _ _ L) HU; repeat split; auto; cbn [store regs fst snd]; rewrite E.
+      destruct (later _ _ _ _ U M); do 3 (constructor; auto). destruct (truth g); eauto using refines_there.
+    - destruct (op_write_if Hops t g r f y) as (t' & -> & Next); cbn [map].
+      assert (Up := fun u => refines_there s0 u); destruct V as [z q [Tz Z] | x y X]; cbn [write_if Lazy.lazy lazy_write_if].
+      + rewrite map_map; apply (split_matches s t); auto; [intros [u []]; exact (refines_refl u)|].
+        intros u U%(refines_trans _ _ _ L) HU; rewrite E; repeat split; cbn [store regs fst snd].
+        * apply Next; auto. constructor; auto.
+        * apply (later s0); auto. now destruct (truth g).
+      + apply paired_one; repeat split; cbn [store regs]; [|now apply (later s0)].
+        specialize (Next s l HW (Up _ _ L T) P N); assert (If := compute_if atoms b x (terms s (l, f))); rewrite E in If.
+        destruct (truth g); [apply Next; constructor; congruence|].
+        apply (op_same_value Hops); auto. apply (Next (Scalar x)); now constructor.
   Qed.
 
   Theorem lockstep a b : in_lockstep a b -> successors (step lazy p limits a) (step Q p limits b).
@@ -85,6 +124,7 @@ Section Lockstep.
     - intros ? ? ? ? [T P] [T' P']; now rewrite eval_truth, (op_references Hops _ _ _ _ _ _ HW T T' P P').
     - intros ? ? ? [T P]; now rewrite eval_truth, (op_passes Hops _ _ _ _ _ HW T P).
     - intros ? ? <-; apply eval_compute.
+    - intros ? ? ? ? ? ? C X Y; now rewrite compute_if, (op_select Hops), eval_compute, C, X, Y.
   Qed.
 
   Context (Hstart : W (initial lazy) (initial Q)) (Hthis : stands (this_of p) (certain Q (this_of p))).

@@ -12,15 +12,21 @@ Section Composition.
 
   Lemma values_compose a b c : values_match refs nums a b -> values_match refs' nums' b c -> values_match refs nums a c.
   Proof. destruct 1; inversion 1; constructor; eauto. Qed.
+  Lemma slots_compose a b c : slots_match refs nums a b -> slots_match refs' nums' b c -> slots_match refs nums a c.
+  Proof. destruct 1; inversion 1; constructor; eauto using values_compose. Qed.
+  Lemma abrupts_compose a b c : abrupts_match refs a b -> abrupts_match refs' b c -> abrupts_match refs a c.
+  Proof. destruct 1; inversion 1; constructor; eauto. Qed.
   Lemma envs_compose a b c : envs_match refs nums a b -> envs_match refs' nums' b c -> envs_match refs nums a c.
-  Proof. intros A B x; generalize (B x); destruct (A x); inversion 1; constructor; eauto using values_compose. Qed.
+  Proof. intros A B x; exact (slots_compose _ _ _ (A x) (B x)). Qed.
   Lemma frames_compose a b c : frames_match refs nums a b -> frames_match refs' nums' b c -> frames_match refs nums a c.
-  Proof. destruct 1; inversion 1; constructor; eauto using values_compose, envs_compose, (Forall2_compose _ _ values_compose). Qed.
+  Proof.
+    destruct 1; inversion 1; constructor; eauto using values_compose, slots_compose, abrupts_compose, envs_compose, (Forall2_compose _ _ values_compose).
+  Qed.
   Lemma registers_compose a b c : registers_match refs nums a b -> registers_match refs' nums' b c -> registers_match refs nums a c.
   Proof.
     destruct 1 as [? ? ? ? ? ? ? ? C]; inversion 1 as [? ? ? ? ? ? ? ? D]; subst.
     constructor; eauto using envs_compose, (Forall2_compose _ _ frames_compose).
-    destruct C; inversion D; constructor; eauto using values_compose.
+    destruct C; inversion D; constructor; eauto using values_compose, abrupts_compose.
   Qed.
 End Composition.
 
@@ -29,8 +35,9 @@ Lemma registers_refl {R B} (refs : R -> R -> Prop) (nums : B -> B -> Prop) c :
 Proof.
   intros Hr Hb; assert (V : forall x, values_match refs nums x x) by (intros []; now constructor).
   assert (E : forall e, envs_match refs nums e e) by (intros e x; destruct (e x); now constructor).
+  assert (X : forall x, abrupts_match refs x x) by (intros []; now constructor).
   destruct c as [c e k]; constructor; auto; [destruct c; now constructor|].
-  induction k as [|j]; constructor; auto. destruct j; constructor; auto. induction done; auto.
+  induction k as [|j]; constructor; auto. destruct j; constructor; auto; [induction done | destruct stored; constructor]; auto.
 Qed.
 
 Lemma still_points phi v r q l : holds v phi = true -> equivalent_references phi r q -> points v r l -> points v q l.

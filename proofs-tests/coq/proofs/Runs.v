@@ -12,15 +12,19 @@ Section Runs.
   Definition keeps (I : S -> Prop) :=
     (forall s b x, I s -> In x (decide P s b) -> I (fst x)) /\
     (forall s r f x, I s -> In x (read P s r f) -> I (fst x)) /\
-    (forall s r f v, I s -> I (write P s r f v)).
+    (forall s r f v, I s -> I (write P s r f v)) /\
+    (forall s b r q x, I s -> In x (select_reference P s b r q) -> I (fst x)) /\
+    (forall s b r f v t, I s -> In t (write_if P s b r f v) -> I t).
 
   Lemma perform_keeps I : keeps I -> forall e s d x, I s -> In x (perform P e s d) -> I (store x).
   Proof.
-    intros (Hd & Hr & Hw); induction e; simpl; intros s d x Hs H.
+    intros (Hd & Hr & Hw & Hs' & Hi); induction e; simpl; intros s d x Hs H.
     - now destruct H as [<- | []].
     - apply in_flat_map in H as ([t []] & H1 & H2); apply Hd in H1; eauto.
     - apply in_map_iff in H as (y & <- & H); simpl; eauto.
     - destruct H as [<- | []]; simpl; auto.
+    - apply in_map_iff in H as (y & <- & H); simpl; eauto.
+    - apply in_map_iff in H as (y & <- & H); simpl; eauto.
   Qed.
 
   Lemma step_keeps I a b : keeps I -> I (store a) -> In b (step a) -> I (store b).
@@ -86,10 +90,10 @@ Section Runs.
 
   Lemma perform_extends e : forall s d x, In x (perform P e s d) -> extends (decisions x) d.
   Proof.
-    induction e; simpl; intros s d x H; try (destruct H as [<- | []]; apply extends_refl).
-    - apply in_flat_map in H as ([t side] & _ & H); apply extends_trans with ((kind, side) :: d); [|now exists [(kind, side)]].
-      destruct side; eauto.
-    - apply in_map_iff in H as (y & <- & H); apply extends_refl.
+    induction e; simpl; intros s d x H; try (destruct H as [<- | []]; apply extends_refl);
+      try (apply in_map_iff in H as (y & <- & H); apply extends_refl).
+    apply in_flat_map in H as ([t side] & _ & H); apply extends_trans with ((kind, side) :: d); [|now exists [(kind, side)]].
+    destruct side; eauto.
   Qed.
 
   Lemma leads_extends a b : leads a b -> extends (decisions b) (decisions a).
@@ -100,17 +104,21 @@ Section Runs.
 
   Definition forks_only_on_decisions :=
     (forall s b t u x, In (t, x) (decide P s b) -> In (u, x) (decide P s b) -> t = u) /\
-    (forall s r f x y, In x (read P s r f) -> In y (read P s r f) -> x = y).
+    (forall s r f x y, In x (read P s r f) -> In y (read P s r f) -> x = y) /\
+    (forall s b r q x y, In x (select_reference P s b r q) -> In y (select_reference P s b r q) -> x = y) /\
+    (forall s b r f v t u, In t (write_if P s b r f v) -> In u (write_if P s b r f v) -> t = u).
   Context (Hforks : forks_only_on_decisions).
 
   Lemma step_unique a x y d : In x (step a) -> In y (step a) -> extends d (decisions x) -> extends d (decisions y) -> x = y.
   Proof.
-    destruct Hforks as [Hd Hr]; unfold Machine.step; destruct (rule P p limits (regs a)) as [e|]; [|easy].
+    destruct Hforks as (Hd & Hr & Hs & Hi); unfold Machine.step; destruct (rule P p limits (regs a)) as [e|]; [|easy].
     generalize (store a), (decisions a); induction e; simpl; intros s h X Y Ex Ey; try (intuition congruence).
     - apply in_flat_map in X as ([t i] & X1 & X2), Y as ([u j] & Y1 & Y2); simpl in *.
       assert (E : (kind, i) = (kind, j)) by (apply (extends_same d _ _ h); eauto using extends_trans, perform_extends).
       injection E as <-; rewrite (Hd _ _ _ _ _ Y1 X1) in Y2; destruct i; eauto.
     - apply in_map_iff in X as (i & <- & X), Y as (j & <- & Y); now rewrite (Hr _ _ _ _ _ X Y).
+    - apply in_map_iff in X as (i & <- & X), Y as (j & <- & Y); now rewrite (Hs _ _ _ _ _ _ X Y).
+    - apply in_map_iff in X as (i & <- & X), Y as (j & <- & Y); now rewrite (Hi _ _ _ _ _ _ _ X Y).
   Qed.
 
   Lemma on_the_way a y : leads a y -> ended y = true -> forall x, leads a x -> extends (decisions y) (decisions x) -> leads x y.

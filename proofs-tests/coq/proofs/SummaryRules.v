@@ -15,11 +15,13 @@ Section SummaryRules.
     (forall g c, I g -> sat c = true -> (forall v, holds v c = true -> holds v g = true) -> I c) ->
     keeps summary (fun s => I (path s)).
   Proof.
-    intros Hd Hr; split; [|split]; simpl.
+    intros Hd Hr; repeat split; simpl.
     - intros s b x Hs H; apply in_map_iff in H as ([c y] & <- & H); simpl; eauto.
     - intros s r f x Hs; unfold summary_read, read_with; destruct (field_class f); [|now intros [<- | []]].
       destruct (sat _) eqn:E; [intros [<- | []] | easy]. simpl; eauto using initialise_earlier.
     - intros s r f x; unfold summary_write; now rewrite write_path.
+    - now intros s b r q x Hs [<- | []].
+    - intros s b r f x t Hs [<- | []]; unfold summary_write_if; now rewrite write_path.
   Qed.
 
   Lemma keeps_satisfiable : keeps summary (fun s => exists v, holds v (path s) = true).
@@ -37,7 +39,7 @@ Section SummaryRules.
 
   Lemma summary_forks : forks_only_on_decisions summary.
   Proof.
-    split; simpl.
+    repeat split; simpl; try solve [intuition congruence].
     - intros s b t u x T U; apply in_map_iff in T as ([c i] & [= <- ->] & T), U as ([d j] & [= <- ->] & U).
       now rewrite (sides_unique _ _ _ _ _ _ T U).
     - intros s r f x y; unfold summary_read, read_with; destruct (field_class f); [destruct (sat _)|]; simpl; intuition congruence.
@@ -97,7 +99,8 @@ Section SummaryRules.
   (** A store with the same content at each place. *)
   Lemma rewritten_matches a a' b : stores_match v a b -> closed a' ->
     discovered a' = discovered a -> choices a' = choices a -> condition a' = condition a ->
-    (forall u, fields a' u = fields a u) -> (forall u, terms a' u = terms a u) -> stores_match v a' b.
+    (forall u, fields a' u = fields a u) -> (forall u, compute (symbol v) (terms a' u) = compute (symbol v) (terms a u)) ->
+    stores_match v a' b.
   Proof.
     intros [] C D Ch Co F T; split; unfold lazy_holds, there in *; rewrite ?D, ?Ch, ?Co; auto; intros; rewrite ?F, ?T; auto.
   Qed.
@@ -118,12 +121,10 @@ Section SummaryRules.
         (destruct (place_eq u (l, f)) as [-> |]; [unfold value_under; rewrite Wr; auto |]); apply M.
   Qed.
 
-  Lemma write_matches a b l r f x y : stores_match v a b -> there a l -> points v r l -> l <> Null -> values a x y ->
-    stores_match v (lazy_write a l f x) (summary_write sat b r f y).
+  Lemma cells_written a b l r f x y : stores_match v a b -> there a l -> points v r l -> values a x y ->
+    stores_match v (lazy_write a l f x) (fold_left (written sat f y) r b).
   Proof.
-    intros M T P N V; apply (points_objects v sat Hsat b (summary_path _ _ _ M)) in P; auto.
-    unfold summary_write; revert P; generalize (objects sat b r); clear r; intros r P.
-    assert (O : only_at v r l) by (intros g t; now apply points_cell).
+    intros M T P V; assert (O : only_at v r l) by (intros g t; now apply points_cell).
     assert (T' : there (lazy_write a l f x) l) by now destruct x.
     assert (V' : values (lazy_write a l f x) x y) by (destruct V; now constructor).
     assert (C := closed_written a l f x y (lazy_closed _ _ _ M) T V).
@@ -137,6 +138,25 @@ Section SummaryRules.
       + right; apply (rewritten_matches _ _ _ M); auto; destruct x; simpl; auto; intros u; unfold put; now destruct (place_eq u _).
   Qed.
 
+  Lemma write_if_matches a b g l r f x y : stores_match v a b -> there a l -> points v r l -> l <> Null -> values a x y ->
+    stores_match v (if holds v g then lazy_write a l f x else a) (summary_write_if sat b g r f y).
+  Proof.
+    intros M T P N V; apply (points_objects v sat Hsat b (summary_path _ _ _ M)) in P; auto. unfold summary_write_if.
+    destruct (holds v g) eqn:G; [apply cells_written; auto; intros t; rewrite may_strengthen, (P t); tauto|].
+    clear P; generalize (objects sat b r); intros q; revert b M; induction q as [|[k t] q IH]; intros b M; auto. apply IH.
+    generalize (written_matches a b f x y (both g k) t M V); rewrite holds_both, G; now intros H; apply H.
+  Qed.
+
+  Lemma split_keeps_match a b x : stores_match v a b -> let is_right i := stores_match v (fst i) b /\ snd i = eval (symbol v) x in
+    (forall i, In i (decide lazy a x) -> ok1 (fst i) -> is_right i) /\ exists i, In i (decide lazy a x) /\ is_right i.
+  Proof.
+    intros M; assert (SS := sat_symbols_decides sat Hsat); destruct (lazy_path _ _ _ M) as [La Ch].
+    assert (Side : forall c, eval (symbol v) c = true -> stores_match v (with_condition a c) b).
+    { intros c ?; destruct M as [[] ? ? ? ? ? ?]; split; auto; split; auto. }
+    split; [intros i ([c side] & <- & I)%in_map_iff [O _]; split; [now apply Side | exact (sides_sound _ symbol SS _ _ _ _ v I O)]|].
+    destruct (sides_complete _ symbol SS (condition a) x v La) as (g & J & G); eexists; split; [apply in_map, J | simpl; auto].
+  Qed.
+
   Lemma summary_operations :
     operations_match sat p limits summary (symbol v) (fun l r => points v r l) (value_under v) (stores_match v) ok1 ok2.
   Proof.
@@ -148,7 +168,14 @@ Section SummaryRules.
     - intros; unfold value_under; rewrite <- eval_compute; now apply holds_class_guard.
     - intros s t b c; unfold value_under; rewrite <- eval_compute; apply decide_matches.
     - exact read_matches.
-    - exact write_matches.
+    - intros s t l r f x y M T P N; apply cells_written; auto. apply points_objects; auto. apply M.
+    - intros; unfold value_under; rewrite <- eval_compute; apply compute_if.
+    - exact split_keeps_match.
+    - intros s t c a b r q M A B; eexists; split; [reflexivity|]. unfold value_under; rewrite <- eval_compute.
+      apply points_written; auto. apply M.
+    - intros t c r f y; eexists; split; [reflexivity|]. unfold value_under at 2; rewrite <- eval_compute; intros; now apply write_if_matches.
+    - intros s t l f x M T E; apply (rewritten_matches _ _ _ M); auto; [destruct (lazy_closed _ _ _ M); now split|].
+      intros u; simpl; unfold put; now destruct (place_eq u _) as [-> |].
     - intros s t; apply refines_holds.
     - intros s; apply (summary_keeps (fun g => holds v g = true -> holds v (path s) = true)); auto.
       intros g b c x G I H; exact (G (sides_stronger _ _ _ _ _ _ I H)).

@@ -3,12 +3,12 @@
 From Heapsum Require Export DeferredRepresentation Formulas Runs.
 
 Lemma log_grows f later t : length (write_log f t) <= length (write_log f (later ++ t)).
-Proof. induction later as [|[| g |]]; simpl; auto. destruct (field_eq f g); simpl; auto. Qed.
+Proof. induction later as [|[| c g |]]; simpl; auto. destruct (field_eq f g); simpl; auto. Qed.
 
 (** A later write does not change a term. *)
 Lemma version_stays h f later t : versions h (later ++ t) f (length (write_log f t)) = versions h t f (length (write_log f t)).
 Proof.
-  induction later as [|[| g |]]; simpl; auto. destruct (field_eq f g); auto. now rewrite leb_correct by apply log_grows.
+  induction later as [|[| c g |]]; simpl; auto. destruct (field_eq f g); auto. now rewrite leb_correct by apply log_grows.
 Qed.
 
 (** A term with the whole log reads the present heap. *)
@@ -16,9 +16,9 @@ Lemma version_is_present h f o t n : length (write_log f t) <= n ->
   references (versions h t f n) (o, f) = references (heap_after h t) (o, f) /\
   scalars (versions h t f n) (o, f) = scalars (heap_after h t) (o, f).
 Proof.
-  induction t as [|[| g r v |] t IH]; simpl; auto. destruct (field_eq f g) as [<- |]; simpl; intros L.
-  - rewrite leb_correct_conv by lia. destruct IH; [lia|]. destruct v; simpl; unfold put; now destruct (place_eq _ _).
-  - destruct v; simpl; rewrite put_other by congruence; auto.
+  induction t as [|[| c g r v |] t IH]; simpl; auto. destruct (field_eq f g) as [<- |]; simpl; intros L.
+  - rewrite leb_correct_conv by lia. destruct IH; [lia|]. destruct (eval _ c), v; simpl; auto; unfold put; now destruct (place_eq _ _).
+  - destruct (eval _ c), v; simpl; rewrite ?put_other by congruence; auto.
 Qed.
 
 Definition continues (s t : deferred_store) :=
@@ -49,18 +49,20 @@ Section Traces.
   Proof.
     assert (More : forall e s, continues s0 s -> continues s0 (record e s)).
     { intros e s [[later E] F]; split; auto. exists (e :: later); simpl; now rewrite E. }
-    split; [|split]; simpl.
+    split; [|split; [|split; [|split]]]; simpl.
     - intros s c x C [-> | ->]%side_stores; auto.
     - intros s r f x C [<- | []]; unfold deferred_read; destruct (field_class f); auto.
       split; [apply (More _ _ C) | simpl; now intros ->%C].
     - intros; now apply More.
+    - now intros s c r q x C [<- | []].
+    - intros s c r f v t C [<- | []]; now apply More.
   Qed.
 
   Lemma perform_continues e s d b : In b (perform deferred e s d) -> continues s (store b).
   Proof. apply (perform_keeps _ _ (keeps_continues s)), continues_refl. Qed.
 
   Lemma deferred_forks : forks_only_on_decisions deferred.
-  Proof. split; simpl; intros *; unfold deferred_sides; repeat destruct (may _ _); simpl; intuition congruence. Qed.
+  Proof. repeat split; simpl; intros *; unfold deferred_sides; repeat destruct (may _ _); simpl; intuition congruence. Qed.
 
   Lemma goal_met h s g : model h s -> meets p limits h (events s) g = true -> may (events s) g = true.
   Proof. intros; apply Hmay; eauto. Qed.
@@ -89,7 +91,7 @@ Section Traces.
     exists h, model h s /\ literals_hold h (events (store b)) /\
       (heaps_left_out (store b) = true -> heaps_left_out s = true \/ reached_edge p limits h (events (store b)) = true).
   Proof.
-    induction e as [c | kind c y IHy n IHn | r f c | r f x c]; intros s d b M; simpl.
+    induction e as [c | kind c y IHy n IHn | r f c | r f x c | g r q c | g r f x c]; intros s d b M; simpl.
     2: { intros (x & I & J)%in_flat_map; apply (side_has_model s c x) in M; auto.
          assert (C := proj1 (keeps_continues s) _ _ _ (continues_refl s) I).
          replace (heaps_left_out s) with (heaps_left_out (fst x)) by now destruct (side_stores _ _ _ I) as [-> | ->].

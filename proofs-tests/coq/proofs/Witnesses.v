@@ -9,6 +9,9 @@ Definition supported (s : lazy_store) (x : formula place) :=
 Lemma supported_later s t x : refines s t -> supported s x -> supported t x.
 Proof. intros L X v w E; apply X; eauto using refines_there. Qed.
 
+Lemma supported_if s b x y : supported s b -> supported s x -> supported s y -> supported s (if_then_else b x y).
+Proof. intros B X Y v w E; now rewrite !compute_if, !eval_compute, (B v w E), (X v w E), (Y v w E). Qed.
+
 (** This is [fits] without the scalars. *)
 Definition has_shape (s : lazy_store) (h : heap) :=
   well_typed h /\ (forall l f t, In ((l, f), t) (choices s) -> object_at h t = target_at h l f) /\ embeds h (there s).
@@ -21,6 +24,9 @@ Record realisable (s : lazy_store) : Prop := {
   r_condition : supported s (condition s);
   r_shape : exists h, has_shape s h
 }.
+
+Lemma supported_term s l f : realisable s -> there s l -> supported s (terms s (l, f)).
+Proof. intros Re T; destruct (r_terms _ Re (l, f)) as [| [-> A]]; auto. intros v w E; now apply E. Qed.
 
 Lemma not_allocated s h l : has_shape s h -> there s l -> is_allocated l = false -> is_allocated (object_at h l) = false.
 Proof.
@@ -126,7 +132,7 @@ Section Witnesses.
       + intros u; destruct (r_terms _ Re u); eauto using supported_later.
       + apply (supported_later s), Re; auto.
       + eapply choose_shape; eauto.
-    - intros [<- | []]; split; auto; constructor. destruct (r_terms _ Re (l, f)) as [| [-> A]]; auto. intros v w E; now apply E.
+    - intros [<- | []]; split; auto; constructor; now apply supported_term.
   Qed.
 
   Lemma write_realisable s l f x y : realisable s -> there s l -> values_match (refs s) (nums s) x y -> realisable (lazy_write s l f x).
@@ -143,10 +149,11 @@ Section Witnesses.
   Lemma perform_well_formed s0 e1 e2 : effects_match (refs s0) (nums s0) (nums s0) e1 e2 ->
     forall s h a, refines s0 s -> realisable s -> In a (perform lazy e1 s h) -> well_formed a.
   Proof.
-    destruct (keeps_refines sat p limits s0) as (Kd & Kr & Kw).
+    destruct (keeps_refines sat p limits s0) as (Kd & Kr & Kw & _).
     assert (Later : forall s c d, refines s0 s -> registers_match (refs s0) (nums s0) c d -> registers_match (refs s) (nums s) c d)
       by (intros s c d L; apply registers_weaken; eauto using refines_there, supported_later).
-    induction 1 as [c d M | kind b c y1 n1 y2 n2 B _ IHy _ IHn | l r f c d T _ M | l r f x y c d T _ V M]; intros s h a L Re; cbn [perform].
+    induction 1 as [c d M | kind b c y1 n1 y2 n2 B _ IHy _ IHn | l r f c d T _ M | l r f x y c d T _ V M |
+                    b g l0 l1 r0 r1 c d B T0 T1 M | b g l r f x y c d B T _ V M]; intros s h a L Re; cbn [perform].
     - intros [<- | []]; split; simpl; eauto.
     - intros (x & I & J)%in_flat_map; assert (Rx := decide_realisable _ _ _ Re (supported_later _ _ _ L B) I).
       assert (Lx := Kd _ _ _ L I); destruct x as [t []]; [eapply IHy | eapply IHn]; eauto. intros ->; now destruct I.
@@ -154,6 +161,15 @@ Section Witnesses.
       exists (yields (snd x) d); destruct (Later _ _ _ (Kr _ _ _ _ L I) M); repeat constructor; auto.
     - intros [<- | []]; split; cbn [store regs]; [|eauto]. apply (write_realisable _ _ _ _ y); eauto using refines_there.
       revert V; apply values_weaken; eauto using refines_there, supported_later.
+    - intros (? & <- & (x & <- & I)%in_map_iff)%in_map_iff; assert (Lx := Kd _ _ _ L I); split; cbn [store regs fst snd].
+      + exact (decide_realisable _ _ _ Re (supported_later _ _ _ L B) I).
+      + exists (yields (Ref r0) d); destruct (Later _ _ _ Lx M); do 3 (constructor; auto). destruct (snd x); eauto using refines_there.
+    - apply (supported_later _ _ _ L) in B; intros (t & <- & I)%in_map_iff; split; cbn [store regs].
+      2: { exists d; apply Later; auto. exact (proj2 (proj2 (proj2 (proj2 (keeps_refines sat p limits s0)))) _ _ _ _ _ _ L I). }
+      destruct V as [z q Z | x y X]; [apply in_map_iff in I as (x & <- & I) | destruct I as [<- | []]].
+      + assert (Rx := decide_realisable _ _ _ Re B I); assert (Lx := Kd _ _ _ L I); destruct (snd x); auto.
+        apply (write_realisable _ _ _ _ (Ref q)); [| |constructor]; eauto using refines_there.
+      + apply (write_realisable _ _ _ _ (Scalar y)); [| |constructor]; eauto using refines_there, supported_if, supported_later, supported_term.
   Qed.
 
   Lemma initial_realisable : realisable (initial lazy).
@@ -175,6 +191,7 @@ Section Witnesses.
     - intros; now destruct (same_location _ _).
     - intros; now destruct (admits _ _).
     - auto.
+    - auto using supported_if.
   Qed.
 
   Lemma lazy_has_input a : reachable lazy p limits a -> exists h, well_typed h /\ fits h (store a).
