@@ -51,7 +51,7 @@ Section Theorems.
 
   (** Exactness: a well-typed input within the bound k, on which the concrete run ends, satisfies a final summary path. *)
   Theorem exactness_some_path : forall input c,
-    well_typed input -> within input (bound_k limits) -> final (concrete input) p limits c ->
+    well_typed input -> within input p (bound_k limits) -> final (concrete input) p limits c ->
     exists b, final summary p limits b /\ satisfies input b.
   Proof. exact (Exactness.exact_complete sat sat_is_right p limits). Qed.
 
@@ -72,6 +72,12 @@ Section Theorems.
     (forall b, In b paths -> left_out limits (initialised (store b)) = false) -> well_typed input ->
     exists b, In b paths /\ final summary p limits b /\ satisfies input b.
   Proof. exact (Coverage.input_covered sat sat_is_right p limits). Qed.
+
+  (** With --k none, no path leaves heaps out, and exactness holds of well-typed inputs of any size. *)
+  Theorem no_depth_bound : bound_k limits = Unlimited ->
+    (forall b : summary_state, left_out limits (initialised (store b)) = false) /\
+    forall input c, well_typed input -> final (concrete input) p limits c -> exists b, final summary p limits b /\ satisfies input b.
+  Proof. exact (Coverage.unlimited_is_complete sat sat_is_right p limits). Qed.
 
   (** The verdict "safe": if also no path fails or is cut, each well-typed input returns, under any larger --unwind too. *)
   Theorem safe_on_every_input : forall fuel paths input wider,
@@ -170,7 +176,7 @@ Section DeferredSets.
 
   (** Exactness: a well-typed input within k, on which the concrete run ends, takes a final deferred path. *)
   Theorem deferred_some_path : forall input c,
-    well_typed input -> within input (bound_k limits) -> final (concrete input) p limits c ->
+    well_typed input -> within input p (bound_k limits) -> final (concrete input) p limits c ->
     exists b, final deferred p limits b /\ takes input b.
   Proof. exact (DeferredExactness.some_path Solving.solve_decides may_is_right). Qed.
 
@@ -197,6 +203,12 @@ Section DeferredSets.
     (forall b, In b paths -> heaps_left_out (store b) = false) -> well_typed input ->
     exists b, In b paths /\ final deferred p limits b /\ takes input b.
   Proof. exact (DeferredExactness.all_covered Solving.solve_decides may_is_right). Qed.
+
+  (** With --k none, no state has the flag, and exactness holds of well-typed inputs of any size. *)
+  Theorem deferred_no_depth_bound : bound_k limits = Unlimited ->
+    (forall b, reachable deferred p limits b -> heaps_left_out (store b) = false) /\
+    forall input c, well_typed input -> final (concrete input) p limits c -> exists b, final deferred p limits b /\ takes input b.
+  Proof. exact (DeferredExactness.unlimited_takes_all Solving.solve_decides may_is_right). Qed.
 
   (** The verdict "safe": if also no path fails or is cut, each well-typed input returns, under any larger --unwind too. *)
   Theorem deferred_safe_on_every_input : forall fuel paths input wider,
@@ -238,13 +250,24 @@ Proof. exact Examples.figure_1_counts. Qed.
 
 (** A list of one node meets the hypotheses of exactness at k = 1. *)
 Theorem one_node_is_an_input :
-  well_typed one_node /\ within one_node 1 /\ exists c, final (concrete one_node) figure_1 (Bounds 1 1) c.
+  well_typed one_node /\ within one_node figure_1 1 /\ exists c, final (concrete one_node) figure_1 (Bounds 1 1) c.
 Proof. exact Examples.one_node_is_admitted. Qed.
+
+(** A full tree of three levels with parent pointers is within k = 3, although its leaves are four fields apart. *)
+Theorem full_tree_is_within_3 : forall p, entry_class p = 0 -> well_typed full_tree /\ within full_tree p 3 /\ ~ within full_tree p 2.
+Proof. exact Examples.full_tree_is_admitted. Qed.
 
 (** A program that follows two links meets the hypotheses of [safe_on_every_input] at k = 2, and not at k = 1. *)
 Theorem second_node_is_safe :
-  let report k := let limits := Bounds k 1 in let P := summary solve second_node limits in
+  let report (k : nat) := let limits := Bounds k 1 in let P := summary solve second_node limits in
     option_map (map (fun b => (left_out limits (initialised (store b)), returns b)))
                (explore P second_node limits 100 [start P second_node] []) in
   report 1 = Some [(true, true); (false, true)] /\ report 2 = Some [(false, true); (false, true)].
 Proof. exact Examples.second_node_reports. Qed.
+
+(** A summary does not fork on an index: the array is null, the index is out of bounds, or the element is read.
+    Lazy initialisation splits the last path by the index, and by whether that element is null, [this] or a new object. *)
+Theorem an_index_is_no_decision : let limits := Bounds 2 1 in
+  option_map (@length flow) (flows (summary solve one_element limits) one_element limits 200) = Some 3 /\
+  option_map (@length flow) (flows (lazy solve one_element limits) one_element limits 200) = Some 8.
+Proof. exact Examples.one_element_counts. Qed.

@@ -10,13 +10,13 @@ Section DeferredExactness.
   Notation deferred := (deferred may).
   Notation takes := (takes p limits).
   Let Operations := concrete_operations sat Hsat p limits.
-  Let Initial := initial_heaps sat p limits.
+  Let Initial := initial_runs sat p limits.
 
-  Lemma some_path h c : well_typed h -> within h (bound_k limits) -> final (concrete h) p limits c ->
+  Lemma some_path h c : well_typed h -> within h p (bound_k limits) -> final (concrete h) p limits c ->
     exists b, final deferred p limits b /\ takes h b.
   Proof.
     intros Ty K [Rc Ec].
-    destruct (other_has_partner _ _ _ _ _ _ _ _ _ _ (Operations h) (Initial h) eq_refl c Rc (conj Ty K)) as (a & Ra & W & _ & Regs).
+    destruct (other_has_partner _ _ _ _ _ _ _ _ _ _ (Operations h) (Initial h) eq_refl c Rc (conj Ty K)) as (a & Ra & [W _] & _ & Regs).
     destruct (lazy_is_instance Hsat Hmay a Ra) as (b & Rb & I); exists b; split; [|exact (instance_takes I (conj Ty (h_fits _ _ W)))].
     split; auto. now rewrite <- (proj2 (instance_alike I)), (match_ended _ _ _ _ Regs).
   Qed.
@@ -24,11 +24,12 @@ Section DeferredExactness.
   Lemma path_evaluates h b : final deferred p limits b -> takes h b -> exists c, final (concrete h) p limits c /\ evaluates_to h b c.
   Proof.
     intros [Rb Eb] H; destruct (model_has_instance Hsat Hmay b h Rb H) as (a & Ra & (A & Db & Regs) & Ha).
-    destruct (lazy_has_partner _ _ _ _ _ _ _ _ _ _ (Operations h) (Initial h) eq_refl a Ra (proj2 Ha)) as (c & Rc & W & Dc & Regc).
+    destruct (lazy_has_partner _ _ _ _ _ _ _ _ _ _ (Operations h) (Initial h) eq_refl a Ra (proj2 Ha)) as (c & Rc & [W _] & Dc & Regc).
     exists c; split; [split; auto; now rewrite <- (match_ended _ _ _ _ Regc), (match_ended _ _ _ _ Regs)|].
     split; [congruence | split].
     - destruct Regs as [? ? ? ? ? ? ? ? C _ _]; inversion Regc as [? ? ? ? ? ? ? ? C' _ _]; simpl.
-      destruct C as [| ? ? V | ? ? V |]; inversion C' as [| ? ? V' | ? ? V' |]; constructor;
+      destruct C as [| ? ? V | ? ? V | | ? ? V]; inversion C' as [| ? ? V' | ? ? V' | | ? ? V']; constructor;
+        [.. | destruct V as [| ? ? [_ V] |]; inversion V' as [| ? ? [_ ?] |]; constructor; subst; exact (V h [] Ha)];
         destruct V as [? ? [_ V] | ? ? V]; inversion V' as [? ? [_ ?] |]; constructor; subst; exact (V h [] Ha).
     - intros [o f]; destruct (A h Ha) as [_ M Depth _ _ _], (depth p h (events (store b)) o) eqn:D.
       + apply Depth in D as (l & T & <- & _). now rewrite (h_fields _ _ M), (h_fields _ _ W), <- (h_terms _ _ M), <- (h_terms _ _ W).
@@ -90,5 +91,14 @@ Section DeferredExactness.
     intros E Safe Ty W; destruct (all_covered _ _ h E (fun b I => proj1 (Safe b I)) Ty) as (b & I & F & H).
     destruct (path_evaluates h b F H) as (c & C & _ & O & _), (Safe b I) as [_ Well].
     destruct (ends_well p limits wider W h _ _ b c C O) as (? & ? & ?); auto. exists c; split; congruence.
+  Qed.
+
+  Lemma unlimited_takes_all : bound_k limits = Unlimited ->
+    (forall b, reachable deferred p limits b -> heaps_left_out (store b) = false) /\
+    forall h c, well_typed h -> final (concrete h) p limits c -> exists b, final deferred p limits b /\ takes h b.
+  Proof.
+    intros K; split; [|eauto using some_path, all_within].
+    intros b Rb; apply not_true_is_false; intros (a & _ & _ & _ & _ & _ & Out)%(flag_is_exact Hsat Hmay b Rb).
+    unfold lazy_left_out in Out; now rewrite nothing_left_out in Out.
   Qed.
 End DeferredExactness.
