@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "inputs/elements.hpp"
+#include "inputs/inherited.hpp"
 #include "inputs/pipelines.hpp"
 #include "inputs/stored.hpp"
 #include "parts.hpp"
@@ -112,7 +113,7 @@ InputClasses Facts::inputs_of(const Lambda& lambda, std::size_t captured) {
 
 const InputClasses& Facts::inherited_inputs(const std::string& of) {
   const auto [at, is_new] = parts_->inherited.try_emplace(of);
-  InputClasses& all = at->second;
+  InputClasses& all = at->second.classes;
   Hierarchy& hierarchy = parts_->code.hierarchy();
   const Klass& k = hierarchy.find(of);
   const bool extends_library = classfile::is_of_the_runtime(k.super);
@@ -126,10 +127,19 @@ const InputClasses& Facts::inherited_inputs(const std::string& of) {
     for (SiteId id = 0; id < escape.size(); ++id)
       if (id == kOutside || (escape.is_own(id) && hierarchy.is_below(escape.site(id).type, of)))
         elements.nodes.push_back(escape.site(id).contents);
-    all = stored_at(parts_->code, escape, elements).classes;
+    at->second = stored_at(parts_->code, escape, elements);
   }
   all.always.declared.merge(classes_in_arguments(super));
   return all;
+}
+
+bool Facts::may_notice_inherited(const std::string& of,
+                                 const std::set<const classfile::Method*>& readers) {
+  if (!inherited_inputs(of).is_unmodelled) return false;
+  OwnCode& code = parts_->code;
+  const auto calls = inherited_calls(code, code.hierarchy().find(of), readers);
+  return !calls ||
+         may_notice_elements(code, parts_->escape, *calls, parts_->inherited.at(of), readers);
 }
 
 bool Facts::may_be_input(const FieldName& field) {

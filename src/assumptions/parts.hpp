@@ -35,7 +35,7 @@ struct Facts::Parts {
   std::map<const classfile::Field*, std::vector<Fact>> between_calls{};
   std::map<std::pair<const classfile::Field*, MapUse>, Stored> stored{};
   std::map<const Stored*, InputClasses> for_readers{};  // where they change is_unmodelled
-  std::map<std::string, InputClasses> inherited{};
+  std::map<std::string, Stored> inherited{};
   std::map<std::string, held::Nest> nests{};
   std::optional<std::set<std::string>> shared_classes{};
   std::optional<bool> may_box{};

@@ -182,6 +182,9 @@ class Facts {
   InputClasses inputs_of(const Lambda& lambda, std::size_t captured);
   /// Returns the input classes of the elements that a class inherits from a generic superclass.
   const InputClasses& inherited_inputs(const std::string& of);
+  /// One of these elements may be a JDK object that no input can be, and the readers may tell it from a usual collection.
+  bool may_notice_inherited(const std::string& of,
+                            const std::set<const classfile::Method*>& readers);
   /// Returns the lambdas that may outlive the call that creates them.
   std::vector<Lambda> lasting_lambdas();
   std::vector<HiddenEntry> hidden_entries();

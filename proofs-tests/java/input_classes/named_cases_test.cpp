@@ -57,6 +57,20 @@ TEST(ProgramClasses, ReadingAnImmutableCollectionOrAWrapperIsNoDoubt) {
   expect_open_because(found, {"may hold a view or an immutable collection"});
 }
 
+TEST(ProgramClasses, InheritedElementsAreADoubtOnlyForCodeThatCanGetAtThem) {
+  HS_NEEDS_JDK();
+  const auto found = checked_case("Heirs");
+  expect_named_verdicts(found, 17);
+  expect_open_because(found, {"may hold a view or an immutable collection"});
+}
+
+TEST(ProgramClasses, ReadingAViewIsNoDoubtWhileItsSourceStaysAsItIs) {
+  HS_NEEDS_JDK();
+  const auto found = checked_case("LiveViews");
+  expect_named_verdicts(found, 15);
+  expect_open_because(found, {"may hold a view or an immutable collection"});
+}
+
 TEST(ProgramClasses, AFieldOfASingletonMayHoldTheWrapperThatACallLeft) {
   HS_NEEDS_JDK();
   const auto found = checked_case("Singletons");

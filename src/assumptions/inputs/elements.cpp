@@ -25,47 +25,6 @@ bool is_map_type(const GenericType& type) {
          is_util(type, "Map HashMap LinkedHashMap SortedMap NavigableMap TreeMap");
 }
 
-/// Returns the type of the element or view that a call on a container gives; nothing for any other call.
-std::optional<GenericType> taken_type(const GenericType& from, const classfile::MethodRef& ref) {
-  if (!is_sequence_type(from) && !is_map_type(from) &&
-      (from.arguments.size() != 1 ||
-       !is_util(from, "Iterator Collection Queue Set HashSet LinkedHashSet TreeSet")))
-    return {};
-  const GenericType& element = from.arguments.back();
-  if (ref.name == "iterator") return {{.name = "java/util/Iterator", .arguments = {element}}};
-  if (ref.name == "values") return {{.name = "java/util/Collection", .arguments = {element}}};
-  if (ref.name == "keySet") return {{.name = "java/util/Set", .arguments = {from.arguments[0]}}};
-  if (ref.descriptor.ends_with(")Ljava/lang/Object;") &&
-      is_among(ref.name,
-               "get getFirst getLast next peek peekFirst peekLast poll pollFirst pollLast pop "
-               "put putIfAbsent remove removeFirst removeLast set"))
-    return element;
-  return {};
-}
-
-bool is_immutable_site(const Site& site) {
-  if (site.kind != Site::Kind::library || site.at.in == nullptr ||
-      site.at.op() != Opcode::invokestatic)
-    return false;
-  const classfile::MethodRef& ref = site.at.called();
-  return is_in(ref.owner.name, "java/util/", "List Set Map Collections") &&
-         is_among(ref.name,
-                  "of copyOf emptyList emptySet emptyMap singleton singletonList singletonMap");
-}
-
-/// A read of the object cannot fail where that of a usual collection succeeds. A wrapper passes reads on to its source.
-bool is_readable(Escape& escape, SiteId id, std::set<SiteId>& seen) {
-  const Site& site = escape.site(id);
-  if (!seen.insert(id).second || is_immutable_site(site)) return true;
-  if (site.kind != Site::Kind::view || site.at.op() != Opcode::invokestatic ||
-      !site.at.called().name.starts_with("unmodifiable"))
-    return false;
-  return std::ranges::all_of(escape.sites(site.source), [&](SiteId source) {
-    return source == kOutside || escape.site(source).kind == Site::Kind::allocated ||
-           is_readable(escape, source, seen);
-  });
-}
-
 /// The JDK's method only goes through its last argument, and keeps at most the elements.
 bool copies_last_argument(const classfile::MethodRef& ref) {
   if (ref.owner.name == classfile::kString) return ref.name == "join";
@@ -100,11 +59,30 @@ class StandIn {
   /// usual: an input can be this object. Any other view may fail in any call, since its source may have changed.
   enum class Kind : std::uint8_t { usual, read_only, view };
 
-  StandIn(OwnCode& code, const std::set<const classfile::Method*>& readers, Kind of_elements)
+  StandIn(OwnCode& code, const Readers& readers, Kind of_elements)
       : code_(code), readers_(readers), of_elements_(of_elements) {}
 
   bool result(const At& at, const GenericType& type, Kind kind) {
     return value(*at.in, static_cast<Def>(at.index), type, kind);
+  }
+
+  bool use(const At& at, const GenericType& type, Kind kind) {
+    if (at.op() == Opcode::areturn)
+      return !at.in->is_callback && std::ranges::all_of(code_.calls(*at.in), [&](const At& caller) {
+        return is_call(caller.op()) && result(caller, type, kind);
+      });
+    if (!is_call(at.op())) return at.op() == Opcode::ifnull || at.op() == Opcode::ifnonnull;
+    const classfile::MethodRef& ref = at.called();
+    if (kind == Kind::view || !code_.callees(at).library.starts_with("java/util/") ||
+        std::ranges::any_of(code_.callees(at).own, [&](const OwnMethod* m) { return is_run(m); }))
+      return false;
+    if (is_among(ref.name, "size isEmpty hasNext") || is_plain_lookup(at, type)) return true;
+    if (is_among(ref.name, "forEach stream") && has_plain_elements(type)) return true;
+    if (kind == Kind::read_only ? !reads_in_order(type, ref) : !leaves_elements_alone(type, ref))
+      return false;
+    const auto taken = taken_type(type, ref);
+    if (!taken) return is_among(ref.name, "add addFirst addLast offer push clear containsKey");
+    return result(at, *taken, name_of(*ref.type->returns) == kObject ? of_elements_ : kind);
   }
 
  private:
@@ -153,28 +131,10 @@ class StandIn {
     return std::ranges::all_of(m.code(), [&](const classfile::Instruction& i) {
       if (i.opcode != Opcode::checkcast) return true;
       const std::string to(classfile::constant_of<classfile::ClassConstant>(m.file(), i).name);
-      return to == type.name || is_plain(to);
+      // No iterator of the JDK is a collection, so such a cast fails for all of them alike.
+      return to == type.name || is_plain(to) ||
+             (is_util(type, "Iterator") && is_in(to, "java/util/", "List Set Map Collection"));
     });
-  }
-
-  bool use(const At& at, const GenericType& type, Kind kind) {
-    if (at.op() == Opcode::areturn)
-      return !at.in->is_callback && std::ranges::all_of(code_.calls(*at.in), [&](const At& caller) {
-        return is_call(caller.op()) && result(caller, type, kind);
-      });
-    if (at.op() != Opcode::invokevirtual && at.op() != Opcode::invokeinterface)
-      return at.op() == Opcode::ifnull || at.op() == Opcode::ifnonnull;
-    const classfile::MethodRef& ref = at.called();
-    if (kind == Kind::view || !ref.owner.name.starts_with("java/util/") ||
-        std::ranges::any_of(code_.callees(at).own, [&](const OwnMethod* m) { return is_run(m); }))
-      return false;
-    if (is_among(ref.name, "size isEmpty hasNext") || is_plain_lookup(at, type)) return true;
-    if (is_among(ref.name, "forEach stream") && has_plain_elements(type)) return true;
-    if (kind == Kind::read_only ? !reads_in_order(type, ref) : !leaves_elements_alone(type, ref))
-      return false;
-    const auto taken = taken_type(type, ref);
-    if (!taken) return is_among(ref.name, "add addFirst addLast offer push clear containsKey");
-    return result(at, *taken, name_of(*ref.type->returns) == kObject ? of_elements_ : kind);
   }
 
   /// A hash table of the input has any order. An immutable collection refuses to look for null, and has its own exception for a bad index.
@@ -191,7 +151,7 @@ class StandIn {
   }
 
   OwnCode& code_;
-  const std::set<const classfile::Method*>& readers_;
+  const Readers& readers_;
   const Kind of_elements_;
   std::map<std::tuple<const OwnMethod*, Def, Kind>, GenericType> seen_{};
 };
@@ -225,29 +185,57 @@ std::optional<GenericType> read_type(OwnCode& code, const At& at, const GenericT
   return from.arguments[0];
 }
 
+/// Returns the worst kind among these objects.
+StandIn::Kind kind_among(OwnCode& code, Escape& escape, const std::set<SiteId>& unmodelled,
+                         const Readers& readers) {
+  if (unmodelled.empty()) return StandIn::Kind::usual;
+  return std::ranges::all_of(unmodelled,
+                             [&](SiteId id) { return is_readable(code, escape, id, readers); })
+             ? StandIn::Kind::read_only
+             : StandIn::Kind::view;
+}
+
 }  // namespace
 
+std::optional<GenericType> taken_type(const GenericType& from, const classfile::MethodRef& ref) {
+  if (!is_sequence_type(from) && !is_map_type(from) &&
+      (from.arguments.size() != 1 ||
+       !is_util(from, "Iterator Collection Queue Set HashSet LinkedHashSet TreeSet")))
+    return {};
+  const GenericType& element = from.arguments.back();
+  if (ref.name == "iterator") return {{.name = "java/util/Iterator", .arguments = {element}}};
+  if (ref.name == "values") return {{.name = "java/util/Collection", .arguments = {element}}};
+  if (ref.name == "keySet") return {{.name = "java/util/Set", .arguments = {from.arguments[0]}}};
+  if (ref.descriptor.ends_with(")Ljava/lang/Object;") &&
+      is_among(ref.name,
+               "get getFirst getLast next peek peekFirst peekLast poll pollFirst pollLast pop "
+               "put putIfAbsent remove removeFirst removeLast set"))
+    return element;
+  return {};
+}
+
 bool may_notice_unmodelled(OwnCode& code, Escape& escape, const FieldPlace& field,
-                           const Stored& stored,
-                           const std::set<const classfile::Method*>& readers) {
+                           const Stored& stored, const Readers& readers) {
   if (stored.unmodelled.empty()) return false;
   // The generated methods of a record read its fields too.
   if (field.owner->super == "java/lang/Record" ||
       std::ranges::any_of(readers, [&](const auto* m) { return code.method(m) == nullptr; }))
     return true;
-  const auto kind_of = [&](const auto& sites) {
-    auto worst = StandIn::Kind::usual;
-    for (const SiteId id : sites)
-      if (std::set<SiteId> seen; stored.unmodelled.contains(id))
-        worst = std::max(
-            worst, is_readable(escape, id, seen) ? StandIn::Kind::read_only : StandIn::Kind::view);
-    return worst;
-  };
+  std::set<SiteId> held;
+  for (const SiteId id : escape.held_by(field.field))
+    if (stored.unmodelled.contains(id)) held.insert(id);
   const GenericType type = source_type(code.hierarchy(), field);
-  const StandIn::Kind kind = kind_of(escape.held_by(field.field));
-  StandIn stand_in(code, readers, kind_of(stored.unmodelled));
+  const StandIn::Kind kind = kind_among(code, escape, held, readers);
+  StandIn stand_in(code, readers, kind_among(code, escape, stored.unmodelled, readers));
   return !std::ranges::all_of(code.loads(field.field),
                               [&](const At& load) { return stand_in.result(load, type, kind); });
+}
+
+bool may_notice_elements(OwnCode& code, Escape& escape, const ContainerCalls& calls,
+                         const Stored& stored, const Readers& readers) {
+  StandIn stand_in(code, readers, kind_among(code, escape, stored.unmodelled, readers));
+  return !std::ranges::all_of(
+      calls.all, [&](const At& at) { return stand_in.use(at, calls.type, StandIn::Kind::usual); });
 }
 
 std::map<classfile::Pc, std::string> declared_reads(OwnCode& code, const OwnMethod& entry) {

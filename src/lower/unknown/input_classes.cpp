@@ -32,9 +32,8 @@ void InputClasses::add_inherited() {
     const std::string name = classes_.order()[classes_seen_++];
     if (classfile::is_of_the_runtime(name) || classes_.klass(name).is_made()) continue;
     clients_.insert(classfile::top_level(name));
-    const assumptions::InputClasses& all = facts_.inherited_inputs(name);
-    add(all);
-    if (all.is_unmodelled) remarks_.doubts.insert(unmodelled_contents(classfile::java_name(name)));
+    add(facts_.inherited_inputs(name));
+    own_classes_.push_back(name);
   }
 }
 
@@ -73,6 +72,9 @@ void InputClasses::add_doubts(const std::set<const classfile::Method*>& lowered)
   for (const assumptions::FieldName& field : parts_.kept.unmodelled())
     if (is_about_runtime_ || facts_.inputs_of(field, lowered).is_unmodelled)
       remarks_.doubts.insert(unmodelled_contents(field.owner, field.field->name));
+  for (const std::string& name : own_classes_)
+    if (facts_.may_notice_inherited(name, lowered))
+      remarks_.doubts.insert(unmodelled_contents(classfile::java_name(name)));
 }
 
 std::optional<Member> InputClasses::as_declared(const MethodPlace& in, classfile::Pc pc,

@@ -27,7 +27,7 @@ class InputClasses : Part {
   void enter(const MethodPlace& entry);
   /// Adds the classes of all that these methods read.
   void settle(const std::set<const classfile::Method*>& lowered);
-  /// Once nothing more is reached: adds a doubt for each field in which these methods may notice an unmodelled object.
+  /// Once nothing more is reached: adds a doubt for each field and class in which these methods may notice an unmodelled object.
   void add_doubts(const std::set<const classfile::Method*>& lowered);
   /// Returns a method that assumes the source type `of` of the instruction's result, and gives that back. There is none if a raw
   /// type or an unchecked cast of the program may have put another object there.
@@ -49,6 +49,7 @@ class InputClasses : Part {
   std::set<const assumptions::InputClasses*> added_{};
   std::set<const classfile::Field*> captured_{};
   std::multimap<std::string, assumptions::InputTypes> waiting_{};  // for their client
+  std::vector<std::string> own_classes_{};
   std::size_t classes_seen_ = 0;
 };
 
