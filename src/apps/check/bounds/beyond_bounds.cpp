@@ -23,7 +23,7 @@ BeyondBounds nothing(std::string why_not) {
 }
 
 /// A proof decides what no search can, so a small limit on work lowers only the extra work for written invariants.
-ProofWork work_of_induction(const task::Task& task) {
+ProofWork work_of_induction(const task::Task& task, Effort effort) {
   constexpr std::uint64_t kSteps = 150'000, kSolverWork = 500'000, kTimesWork = 32;
   prover::Limits limits{kSteps, kSolverWork, task.settings.budget.until(task.deadline)};
   // Whoever writes loop invariants asks for a proof, and each clause adds queries to it.
@@ -31,6 +31,10 @@ ProofWork work_of_induction(const task::Task& task) {
   if (task.target.contracts.primitives.loop_head) {
     limits.steps *= kTimesForWrittenInvariants;
     limits.solver_work *= kTimesForWrittenInvariants;
+  }
+  if (effort == Effort::brief) {
+    limits.steps /= kPartForBriefInduction;
+    limits.solver_work /= kPartForBriefInduction;
   }
   limits.budget.account = nullptr;
   const auto work = task.settings.budget.work();
@@ -52,11 +56,11 @@ void leave_time_for_induction(const syntax::Program& program, explore::Budget& b
   if (left.count() > 0) *budget.deadline -= left / kPart;
 }
 
-BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds) {
+BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds, Effort effort) {
   const syntax::Program& program = task.program();
   const prover::Rules rules{rounds, static_cast<bool>(task.target.java),
                             task.target.contracts.primitives};
-  const ProofWork work = work_of_induction(task);
+  const ProofWork work = work_of_induction(task, effort);
   const prover::Proof proof = prover::prove_properties(program, rules, work.limits());
   BeyondBounds result = nothing(proof.why_not.value_or(""));
   result.limit = work.reached_by(proof);

@@ -24,7 +24,10 @@ struct BeyondBounds {
 /// Where the program has a loop or a recursion, a part of the time is for induction.
 void leave_time_for_induction(const syntax::Program& program, explore::Budget& budget);
 
+/// A brief try of induction or of free lengths has this part of the work.
+inline constexpr std::uint64_t kPartForBriefInduction = 10;
+
 /// What is shown whatever the bounds are.
-BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds);
+BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds, Effort effort);
 
 }  // namespace heapsum::check

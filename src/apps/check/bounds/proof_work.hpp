@@ -12,6 +12,9 @@ namespace heapsum::check {
 /// The limit on work that has ended a proof.
 enum class ProofLimit : std::uint8_t { none, own, max_work };
 
+/// A brief try has a small part of the work.
+enum class Effort : std::uint8_t { brief, full };
+
 struct ProofWork {
   prover::Limits own;
   std::optional<std::uint64_t> allowed{};  // by --max-work: steps, and as many units of the solver

@@ -16,10 +16,10 @@ namespace heapsum::check {
 namespace {
 
 /// The prover gets about half of what --max-work gives the method.
-ProofWork work_of_proof(const task::Rung& rung, Proofs::Effort effort) {
+ProofWork work_of_proof(const task::Rung& rung, Effort effort) {
   constexpr std::uint64_t kPartForBrief = 30;
   prover::Limits limits{.budget = rung.how.budget.until(rung.deadline)};
-  if (effort == Proofs::Effort::brief) {
+  if (effort == Effort::brief) {
     limits.steps /= kPartForBrief;
     limits.solver_work /= kPartForBrief;
   }
@@ -85,8 +85,11 @@ verdict::Proved evidence_of(const BeyondBounds& shown, verdict::Proved::By by,
 }
 
 const Proofs::Found& Proofs::of(std::size_t at, const task::Rung& rung, Effort effort) {
-  if (!rung.most && slots_[at].effort != effort) slots_[at] = {effort};
-  auto& [tried_with, kept, given] = slots_[at];
+  auto& [brief, full] = slots_[at];
+  // A brief rung tries nothing, and takes the best that is known.
+  const bool is_brief =
+      rung.most ? !full.found.evidence : effort == Effort::brief || brief.is_final;
+  auto& [kept, given, is_final] = is_brief ? brief : full;
   kept.is_late = false;
   if (kept.evidence || rung.most || !targets_.list().project) return kept;
   kept.is_late = rung.is_over();
@@ -105,6 +108,7 @@ const Proofs::Found& Proofs::of(std::size_t at, const task::Rung& rung, Effort e
   given = left;
   if (kept.is_late) return kept;
   kept.evidence = evidence_by_models(found, work.reached_by(found.proof));
+  is_final = found.proof.is_complete() || found.proof.exhausted == prover::Exhausted::nothing;
   if (found.proof.why_not) return kept;
   kept.grounds.grounds = found.target->java.value().grounds;
   kept.grounds.reached = found.target->java.value().reached;

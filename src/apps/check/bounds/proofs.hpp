@@ -24,11 +24,15 @@ verdict::Proved evidence_of(const BeyondBounds& shown, verdict::Proved::By by,
 /// another method.
 class Proofs {
  public:
-  enum class Effort : std::uint8_t { brief, full };
   struct Found {
     std::optional<verdict::Proved> evidence{};
     lower::JavaNames grounds{};  // of its program
     bool is_late = false;
+
+    [[nodiscard]] bool is_complete() const {
+      return evidence && !evidence->has_given_up && !evidence->has_more_open &&
+             evidence->open.empty();
+    }
   };
 
   explicit Proofs(Supply& targets) : targets_(targets), slots_(targets.size()) {}
@@ -38,13 +42,16 @@ class Proofs {
 
  private:
   struct Slot {
-    Effort effort = Effort::full;
     Found found{};
     task::Clock::duration given{};  // to the last try, which ran out of time
+    bool is_final = false;          // more work would give the same proof
+  };
+  struct Slots {
+    Slot brief{}, full{};
   };
 
   Supply& targets_;
-  std::vector<Slot> slots_;
+  std::vector<Slots> slots_;
 };
 
 }  // namespace heapsum::check

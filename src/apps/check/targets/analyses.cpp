@@ -30,8 +30,8 @@ bool had_enough_work(const CheckedMethod& brief) {
 
 }  // namespace
 
-void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, task::Reporter& reporter,
-                            CheckedMethod& searched) {
+void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort effort,
+                            task::Reporter& reporter, CheckedMethod& searched) {
   using enum verdict::Proved::By;
   using enum report::Gap::Kind;
   verdict::Table& table = searched.table;
@@ -47,21 +47,22 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, task::
       open.gaps.size() == 1 + open.gaps.count(limit)) {
     task::Task rest = task;
     rest.settings.budget.spend(searched.work - task::kWorkOfSetup);
+    const Work more = kForAnyLength / (effort == Effort::brief ? kPartForBriefInduction : 1);
     const AnyLength found =
-        for_any_length(std::move(rest), kTimesForAnyLength * searched.work + kForAnyLength);
+        for_any_length(std::move(rest), kTimesForAnyLength * searched.work + more);
     searched.work += found.work;
     table.add(evidence_of(found.shown, lengths));
     if (table.open().is_proved) return;
   }
   // Induction does not depend on the bounds, so it is tried once.
-  if (!searched.shown) searched.shown = beyond_bounds(task, *beyond.rounds);
+  if (!searched.shown) searched.shown = beyond_bounds(task, *beyond.rounds, effort);
   table.add(evidence_of(*searched.shown, induction, searched.overflows));
 }
 
 CheckedMethod Analyses::attempt(std::size_t at, const task::Rung& rung, Beyond beyond) {
   if (!beyond.rounds) return searches_.searched(at, rung.how, rung.deadline, beyond);
   if (beyond.is_first) return first_attempt(at, rung, std::move(beyond));
-  const Proofs::Found& proof = proofs_.of(at, with_half_the_time(rung), Proofs::Effort::full);
+  const Proofs::Found& proof = proofs_.of(at, with_half_the_time(rung), Effort::full);
   CheckedMethod m = searches_.searched(at, rung.how, rung.deadline, beyond);
   add_proof(at, proof, m);
   return m;
@@ -71,28 +72,32 @@ CheckedMethod Analyses::attempt(std::size_t at, const task::Rung& rung, Beyond b
 CheckedMethod Analyses::first_attempt(std::size_t at, const task::Rung& rung, Beyond beyond) {
   const bool is_java = targets_.list().project != nullptr;
   if (is_java && !rung.is_over()) static_cast<void>(targets_.of(at).code(rung.deadline));
+  // Once the method is proved, induction can only add its invariants to the report, which is worth little work.
+  const Proofs::Found& early = proofs_.of(at, with_half_the_time(rung), Effort::brief);
+  const bool was_proof_late = early.is_late;
+  const Effort induction = early.is_complete() ? Effort::brief : Effort::full;
   const Work given = rung.how.budget.work().value_or(~Work{0});
   task::Bookmark pause, *bookmark = rung.how.budget.bookmark;
   const bool is_resumed = bookmark != nullptr && !bookmark->nodes.empty();
   task::Rung brief = is_java ? with_half_the_time(rung) : rung;
   brief.how.budget.work_share = std::min(kWorkOfBriefSearch, given);
   if (bookmark != nullptr) brief.how.budget.bookmark = &pause;
-  CheckedMethod m = searches_.searched(at, brief.how, brief.deadline, beyond);
+  CheckedMethod m = searches_.searched(at, brief.how, brief.deadline, beyond, induction);
   const bool was_late = m.is_late || (brief.is_over() && m.table.open().has_gap_of_search());
   const bool is_whole = !was_late && !(is_resumed && m.has_unexplored) &&
                         (given <= kWorkOfBriefSearch || had_enough_work(m));
   if (bookmark != nullptr && !is_resumed && (is_whole || was_late)) *bookmark = std::move(pause);
-  m.is_late = was_late;
+  m.is_late = was_late || was_proof_late;
 
   // Once every property fails, a proof can change only the exit code beside excused defects.
   const bool is_lost =
       m.has_defect() && m.table.search.value().properties.empty() && !settings_.failing;
   const Proofs::Found& proof = proofs_.of(at, is_whole ? rung : with_half_the_time(rung),
-                                          is_lost ? Proofs::Effort::brief : Proofs::Effort::full);
+                                          is_lost ? Effort::brief : Effort::full);
   add_proof(at, proof, m);
   if (is_whole || is_done(m.table) || (rung.is_over() && !m.is_out_of_work)) return m;
 
-  if (!was_late && !m.needs_code) beyond.shown = m.shown;
+  if (!was_late && !m.needs_code && induction == Effort::full) beyond.shown = m.shown;
   CheckedMethod longer = searches_.searched(at, rung.how, rung.deadline, beyond);
   longer.table.inherit(std::move(m.table), verdict::Table::Inherited::new_defects);
   add_proof(at, proof, longer);

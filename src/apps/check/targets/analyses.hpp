@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The order of the analyses within one set of bounds: a brief search, the proofs, and the longer search. Each runs only if the
-// method's table leaves something open for it.
+// The order of the analyses within one set of bounds: a brief proof, a brief search, the other proofs, and the longer search.
+// The last two run only if the method's table leaves something open for it.
 #pragma once
 
 #include <cstddef>
@@ -11,8 +11,8 @@
 namespace heapsum::check {
 
 /// Tries free lengths and induction on the program that was just searched.
-void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, task::Reporter& reporter,
-                            CheckedMethod& searched);
+void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort effort,
+                            task::Reporter& reporter, CheckedMethod& searched);
 
 /// Several threads may use it, each with another method.
 class Analyses {

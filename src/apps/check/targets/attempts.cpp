@@ -59,7 +59,7 @@ bool Attempts::is_over(Deadline deadline) const {
 }
 
 CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline deadline,
-                                 Beyond beyond) {
+                                 Beyond beyond, Effort induction) {
   const programs::TargetList& list = targets_.list();
   if (is_over(end_)) return not_begun(at);
   beyond.ignored = settings_.ignored;
@@ -76,7 +76,7 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
   const auto served = targets_.of(at).serve(deadline, [&](const auto& target) -> lower::Need {
     is_late = list.project && is_over(deadline);
     if (is_late) return {};
-    CheckedMethod now = once(at, *target, how, deadline, beyond);
+    CheckedMethod now = once(at, *target, how, deadline, beyond, induction);
     beyond.shown.reset();  // it names expressions of this program
     how.budget.spend(now.work);
     spent += now.work;
@@ -99,7 +99,7 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
 }
 
 CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, task::Settings how,
-                             Deadline deadline, const Beyond& beyond) {
+                             Deadline deadline, const Beyond& beyond, Effort induction) {
   std::erase_if(how.limits.scope, [&](const auto& bound) {
     return bound.first != "*" &&
            std::ranges::count(target.program.classes, bound.first, &syntax::Class::name) == 0;
@@ -125,7 +125,7 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
   try {
     checked = check_method(task, java, beyond, reporter_);
     announce(at, target, defects_in(checked.table.confirmed));
-    add_proofs_of_searched(task, beyond, reporter_, checked);
+    add_proofs_of_searched(task, beyond, induction, reporter_, checked);
   } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
     go_on_with({verdict::unexplored(report::DescribedPlaces(target.program, target.java).entry(),
                                     "memory ran out, and nothing is known of the method")},

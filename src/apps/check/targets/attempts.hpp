@@ -31,8 +31,8 @@ class Attempts {
 
   Attempts(Supply& targets, const Settings& settings, Replays replays, task::Reporter& reporter);
 
-  CheckedMethod searched(std::size_t at, task::Settings how, task::Deadline deadline,
-                         Beyond beyond);
+  CheckedMethod searched(std::size_t at, task::Settings how, task::Deadline deadline, Beyond beyond,
+                         Effort induction = Effort::full);
   /// The deadline has passed, or the check was interrupted or has failed.
   [[nodiscard]] bool is_over(task::Deadline deadline) const;
   /// Passes the new defects of a method to Settings::on_defect and Settings::on_interim.
@@ -42,7 +42,7 @@ class Attempts {
 
  private:
   CheckedMethod once(std::size_t at, const programs::Target& target, task::Settings how,
-                     task::Deadline deadline, const Beyond& beyond);
+                     task::Deadline deadline, const Beyond& beyond, Effort induction);
   [[nodiscard]] CheckedMethod not_begun(std::size_t at) const;
   std::shared_ptr<jvm::Machine> machine_of(const programs::Target& target);
 
