@@ -97,10 +97,21 @@ std::string line_of(const Reading& r, const Sequence& sequence) {
   }
 }
 
+bool has_parts(const Reading& r) {
+  return r.seen.kind == Reading::kEntered || r.seen.kind == Reading::kOrdered ||
+         r.seen.kind == Reading::kUnordered;
+}
+
+/// The readings of one result.
+struct Parts {
+  std::span<const Reading> readings;
+  bool is_cut;  // they end before the objects do
+};
+
 /// Returns the lines of a statement together with those of the objects that its result reaches. They evaluate a call once.
 std::vector<std::string> lines_with_readings(programs::JavaStatement s, const Seen& seen,
-                                             std::span<const Reading> readings,
-                                             const Sequence& sequence) {
+                                             const Parts& parts, const Sequence& sequence) {
+  std::span<const Reading> readings = parts.readings;
   const bool is_call = s.expression.ends_with(')');
   // The result itself tells as much as a first reading that enters nothing.
   if (!readings.empty() && readings[0].seen.kind == Seen::kObject) readings = readings.subspan(1);
@@ -109,15 +120,18 @@ std::vector<std::string> lines_with_readings(programs::JavaStatement s, const Se
     if (std::string line = line_of(r, sequence); !line.empty()) lines.push_back(std::move(line));
   if (lines.empty()) return asserted_lines(s, seen);
   const bool has_variable = readings.size() > 1 && readings[1].seen.kind == Reading::kDeclared;
-  if ((is_call && !has_variable) || (seen.kind != Seen::kText && seen.kind != Seen::kArray) ||
+  // The string shows what the readings leave out. A call whose parts need no variable is a getter.
+  const bool is_repeatable = !is_call || has_variable || (parts.is_cut && has_parts(readings[0]));
+  const bool is_held = is_call && has_variable;
+  if (!is_repeatable || (seen.kind != Seen::kText && seen.kind != Seen::kArray) ||
       (readings[0].seen.kind == Reading::kUnordered && readings.back().seen.kind != 'I'))
     return lines;
-  if (is_call) s.expression = text_of(readings[1].seen);
+  if (is_held) s.expression = text_of(readings[1].seen);
   // A sorted copy has another string.
-  if (is_call && !readings[1].expression.ends_with('@')) return lines;
+  if (is_held && !readings[1].expression.ends_with('@')) return lines;
   const std::string whole = assertion_of(seen, s.expression, s.descriptor);
   if (lines.size() > 1 || readings.back().seen.value != seen.value)
-    lines.insert(lines.begin() + (is_call ? 1 : 0), whole);
+    lines.insert(lines.begin() + (is_held ? 1 : 0), whole);
   return lines;
 }
 
@@ -142,18 +156,21 @@ java::TestMethod asserting(const Sequence& sequence, const jvm::TestRun& run, pr
                             : entry.method.substr(0, entry.method.find('('))};
   std::vector<std::string>& lines = test.statements;
   auto seen = run.seen.begin();
+  const auto unread = unread_in(run);
   std::set<std::string> drained;  // observers that have thrown or returned null
   std::set<std::string> read;  // getters among the readings, which need not come again as observers
   for (const programs::JavaStatement& s : sequence.statements) {
     if (s.role == Role::setup) {
       lines.push_back(s.text + ";");
     } else if (seen != run.seen.end()) {
-      const auto readings = readings_of(run, static_cast<std::size_t>(seen - run.seen.begin()));
+      const auto result = static_cast<std::size_t>(seen - run.seen.begin());
+      const Parts parts{readings_of(run, result), unread.contains(result)};
       if (!drained.contains(s.text) && (s.role == Role::tested || !read.contains(s.text)))
-        std::ranges::move(lines_with_readings(s, *seen, readings, sequence),
+        std::ranges::move(lines_with_readings(s, *seen, parts, sequence),
                           std::back_inserter(lines));
-      for (const Reading& r : readings)
-        if (!r.expression.ends_with('@')) read.insert(in_java(r.expression, sequence));
+      for (const Reading& r : parts.readings)
+        if (!r.expression.ends_with('@') && !(parts.is_cut && has_parts(r)))
+          read.insert(in_java(r.expression, sequence));
       if (s.role == Role::observer && (seen->kind == Seen::kNothing || seen->kind == Seen::kNull))
         drained.insert(s.text);
       ++seen;

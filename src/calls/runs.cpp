@@ -7,6 +7,7 @@
 #include <heapsum/calls/pool.hpp>
 #include <heapsum/calls/readings.hpp>
 #include <heapsum/java/literal.hpp>
+#include <heapsum/jvm/orders.hpp>
 
 namespace heapsum::calls {
 
@@ -74,6 +75,7 @@ Runs Pool::run(const std::vector<Sequence>& all, const cage::Patience& patience)
 
 Runs Pool::brief_runs(std::size_t first, const cage::Patience& patience) {
   if (first == 0) other_.reset(place_.class_path, class_);
+  other_.use_order(1);
   Runs runs(sequences_.size() - first);
   for (std::size_t n = 0; n < runs.size() && !patience.is_expired(); ++n) {
     const Sequence& one = sequences_[first + n];
@@ -89,7 +91,9 @@ Runs Pool::stable_runs(const std::vector<Sequence>& all, const cage::Patience& p
   std::iota(order.rbegin(), order.rend(), 0);
   std::mt19937 random(static_cast<std::uint32_t>(all.size()));
   for (int pass = 0; pass < kFurtherRuns; ++pass) {
-    if (pass < 2) other_.reset(place_.class_path, class_);
+    // A class initializer may keep the order that it has seen.
+    if (pass + 1 < jvm::kOrders) other_.reset(place_.class_path, class_);
+    other_.use_order(pass + 1);
     for (const std::size_t n : order) {
       std::optional<jvm::TestRun>& run = runs[n];
       if (!run) continue;

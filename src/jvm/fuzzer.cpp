@@ -77,7 +77,11 @@ std::vector<std::string> fuzzer_options(Fuzzer::Surroundings surroundings) {
     all.insert(all.end(), {"-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"});
   else
     all.insert(all.end(), {"-Dheapsum.varied=true", "-Dline.separator=\r\n", "-Duser.language=de",
-                           "-Duser.timezone=Pacific/Marquesas", "-Dfile.encoding=ISO-8859-1"});
+                           "-Duser.timezone=Pacific/Marquesas", "-Dfile.encoding=ISO-8859-1",
+                           // Compiled code would keep the order that these classes had at first.
+                           "-XX:CompileCommand=quiet",
+                           "-XX:CompileCommand=exclude,java/util/ImmutableCollections$Set*.*",
+                           "-XX:CompileCommand=exclude,java/util/ImmutableCollections$Map*.*"});
   all.emplace_back("Fuzzer");
   return all;
 }
@@ -218,6 +222,7 @@ std::optional<std::set<std::string>> goals_of(Machine& java, const std::string& 
 Fuzzed Fuzzer::ask(const DriverClasses& driver, const std::string& request,
                    const cage::Patience& patience) {
   std::string lines = std::exchange(is_reset_, false) ? "reset\n" : "";
+  lines += fmt::format("order {}\n", order_);
   if (!measured_.empty()) lines += "measure " + hexadecimal(measured_, "%") + "\n";
   for (const auto& [name, bytes] : driver)
     lines += fmt::format("class {} {}\n", name, hexadecimal(bytes, ""));

@@ -14,6 +14,7 @@
 
 #include <heapsum/cage/scratch.hpp>
 #include <heapsum/cage/temporary_folder.hpp>
+#include <heapsum/jvm/orders.hpp>
 #include <heapsum/jvm/replay.hpp>
 
 #include "cache/cache.hpp"
@@ -47,6 +48,9 @@ constexpr std::string_view kProgramLoader =
     ;
 constexpr std::string_view kWorkFolder =
 #include <embedded/jvm/helper/WorkFolder.java.inc>
+    ;
+constexpr std::string_view kOrder =
+#include <embedded/jvm/helper/HeapsumOrder.java.inc>
     ;
 constexpr std::string_view kByAsm =
 #include <embedded/jvm/helper/asm/Changes.java.inc>
@@ -141,6 +145,7 @@ struct Variant {
     sources.emplace("Unknown.java", kUnknown);
     sources.emplace("ProgramLoader.java", kProgramLoader);
     sources.emplace("WorkFolder.java", kWorkFolder);
+    sources.emplace("HeapsumOrder.java", kOrder);
     sources.emplace("Changes.java", changes);
     sources.emplace("Probing.java", probing);
     sources.emplace("Branching.java", branching);
@@ -218,6 +223,7 @@ Result<Helper, std::string> loaded_or_built(const std::string& home,
 }  // namespace
 
 std::string_view reflection_source() { return kReflection; }
+std::string_view order_source() { return kOrder; }
 
 Result<Helper, std::string> helper_for(const std::string& home, const cage::Patience& patience) {
   // The first of several JVMs compiles for all, also without a cache. The JDK may be updated under --watch.

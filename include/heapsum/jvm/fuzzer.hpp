@@ -101,6 +101,8 @@ class Fuzzer {
   /// Later runs load their classes anew, from this class path.
   /// The drivers of tests need the internal name of a class whose branches are measured.
   void reset(const std::string& class_path, const std::string& measured = {});
+  /// Later runs iterate over Set.of and Map.of in this order (orders.hpp). Only varied surroundings may have another than 0.
+  void use_order(int number) { order_ = number; }
   /// Runs the driver of a test on these values, as search() does on its own.
   Fuzzed offer(const DriverClasses& driver, const std::string& method, const Draws& draws,
                const cage::Patience& patience);
@@ -132,6 +134,7 @@ class Fuzzer {
   std::unique_ptr<HelperSession> session_;
   std::string measured_{};
   bool is_reset_ = false;
+  int order_ = 0;
 };
 
 /// Replays a scenario, and returns its methods, branches and exception as the goals of a TestRun; nothing if it cannot run.

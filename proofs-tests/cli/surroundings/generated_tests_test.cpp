@@ -50,6 +50,24 @@ TEST_F(GeneratedTests, OfClassesWithRelatedNamesGetFilesOfTheirOwn) {
          1, "it has the tests of another class");
 }
 
+TEST_F(GeneratedTests, OfAnotherOverloadAreKept) {
+  write("Size.java", R"(public class Size {
+  public Size(int n) {}
+  public Size(boolean b) {}
+  public static int of(int n) { return n < 0 ? 0 : 1; }
+  public static int of(boolean b) { return b ? 7 : 8; }
+})");
+  for (const std::string name : {"of", "<init>"}) {
+    const auto testgen = [&](char type) {
+      return fmt::format("bounded testgen Size.java --no-run -q -o out --entry '{}({}){}'", name,
+                         type, name == "of" ? 'I' : 'V');
+    };
+    expect(fmt::format("rm -rf out; {0} && {0} && ! ls out/*.old", testgen('Z')), 0);
+    expect(testgen('I') + " && grep -E '[(](true|false)[)]' out/*.old", 0,
+           "leaves an overload out");
+  }
+}
+
 TEST_F(GeneratedTests, OfAPageShowItsCounterexamplesAndCompile) {
   HS_NEEDS_JUNIT();
   expect_page_passes("Locker", "--second-opinion off");

@@ -289,6 +289,59 @@ TEST_F(FinalHeaps, ATestSaysThatItAssertsOnlyThePrefixOfALargeResult) {
   EXPECT_NE(tests().find("too large to assert in full"), std::string::npos) << tests();
 }
 
+TEST_F(FinalHeaps, ALongArrayIsComparedToItsEnd) {
+  versions(R"(public class S {
+      public static int[] same(byte n) { int[] a = new int[n > 0 ? 110000 : 0]; for (int i = 0; i < n; i++) a[i] = 1; return a; }
+      public static String[] sameNames(byte n) { String[] a = new String[n > 0 ? 110000 : 0]; for (int i = 0; i < n; i++) a[i] = "1"; return a; }
+      public static long[] last(byte n) { long[] a = new long[n > 99 ? 110000 : 1]; for (int i = 0; i < n; i++) a[a.length - 1] = i / 77; return a; }
+    })",
+           "s/a.i. =/a[n - 1 - i] =/; s/77/128/");
+  const ToolRun found = run(
+      "heapsum equiv old new -j 1 --max-work 300000 --accept k,unwind,arrays,calls --format json");
+  const auto methods = nlohmann::json::parse(found.out)["methods"];
+  ASSERT_EQ(methods.size(), 3U);
+  for (const auto& m : methods)
+    EXPECT_EQ(m["verdict"] == "equivalent within bounds", m["entry"] != "S.last") << m;
+}
+
+TEST_F(FinalHeaps, ATestKeepsTheStringOfWhatItCannotReadToTheEnd) {
+  for (const char* reader : {"public List<Cell> cells() { return cells; }",
+                             "public Deque<Cell> getAll() { return new ArrayDeque<>(cells); }"}) {
+    versions(std::string(R"(import java.util.*;
+      public class S {
+        public static final class Cell {
+          public int row, column, value; public boolean isFixed;
+          @Override public String toString() { return "" + value; }
+        }
+        private final Cell[] all = new Cell[30];
+        private final List<Cell> cells = new ArrayList<>();
+        public S() { for (int i = 0; i < 30; i++) cells.add(all[i] = new Cell()); }
+        public void finish() { all[29].value = 9; }
+        )") + reader +
+                 "}",
+             "s/value = 9/value = 8/");
+    expect_caught("--entry finish", {"finish"});
+  }
+}
+
+TEST_F(FinalHeaps, NoTestDependsOnTheOrderOfAnImmutableSetOrMap) {
+  versions(R"(import java.util.*;
+    public class S {
+      private static final List<String> KEPT = new ArrayList<>(Set.of("a", "b", "c"));
+      public static Set<String> keys() { return Map.of("foot", 1, "inch", 2).keySet(); }
+      public static List<String> sides() { return new ArrayList<>(Set.of("left", "right")); }
+      public static String middle() { return KEPT.get(1); }
+      public static int first() { return Set.of(1, 2).iterator().next() == 1 ? 10 : 20; }
+    })",
+           "");
+  ASSERT_TRUE(ends(run("bounded testgen old/S.java"), 0, " passed"));
+  EXPECT_NE(tests().find("[foot, inch]"), std::string::npos) << tests();
+  // Each of these strings or numbers would fix an order.
+  for (const char* fixed :
+       {"keys().toString", "[left", "[right", "(\"a\"", "(\"b\"", "(\"c\"", "(10,", "(20,"})
+    EXPECT_EQ(tests().find(fixed), std::string::npos) << fixed << tests();
+}
+
 TEST_F(FinalHeaps, AnAliasedInputGetsATestOnlyIfItsFinalHeapDiffers) {
   versions(R"(public class S {
       public int value;

@@ -203,9 +203,11 @@ class CallSearch {
   }
 
   [[nodiscard]] java::TestMethod source_of(const calls::Sequence& sequence, jvm::TestRun run) {
-    const bool is_cut =
-        run.readings.size() > jvm::Reading::kAsserted || !calls::unread_in(run).empty();
-    run.readings.resize(std::min(run.readings.size(), jvm::Reading::kAsserted));
+    if (run.readings.size() > jvm::Reading::kAsserted) {
+      run.readings.resize(jvm::Reading::kAsserted + 1);
+      run.readings.back().seen = {jvm::Reading::kCut};
+    }
+    const bool is_cut = !calls::unread_in(run).empty();
     // A broken iterator gets tests of its own, and repairing it must not break the others.
     std::erase_if(run.readings,
                   [](const jvm::Reading& r) { return r.seen.kind == jvm::Reading::kThrown; });

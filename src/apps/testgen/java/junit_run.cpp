@@ -17,6 +17,7 @@
 #include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/jvm/java.hpp>
 #include <heapsum/jvm/javac.hpp>
+#include <heapsum/jvm/orders.hpp>
 
 namespace heapsum::testgen {
 
@@ -155,10 +156,14 @@ class JUnitRunner {
         folder_(std::move(folder)),
         path_(fmt::format("{}{}", fmt::join(jvm::parts_of(java.class_path), ":"), jars)) {}
 
-  Result<JUnitRun, JUnitTrouble> run() {
+  Result<JUnitRun, JUnitTrouble> run(Orders orders) {
     say("the tests are compiled");
     for (const SourceFile& f : files_) write_file(source_of(f), f.text);
-    const cage::RunEnd compiled = jvm::compile(compilation(), patience(kCompile));
+    jvm::Compilation javac = compilation();
+    if (orders == Orders::several)
+      write_file(javac.sources.emplace_back(fmt::format("{}/{}.java", folder_, jvm::kOrderClass)),
+                 jvm::order_source());
+    const cage::RunEnd compiled = jvm::compile(javac, patience(kCompile));
     // javac has the same exit code when its own JVM cannot start.
     if (compiled.ending == cage::Ending::ended && compiled.code != 0 &&
         compiled.output.find(".java:") != std::string::npos)
@@ -167,13 +172,33 @@ class JUnitRunner {
     if (!compiled.is_success())
       return Failure{JUnitTrouble{"javac: " + cage::worded(compiled) + "\n" + compiled.output}};
     say("the tests are run");
-    const cage::RunEnd ended = cage::run_program(tests(), patience(kRun));
+    return orders == Orders::several ? in_each_order() : once({});
+  }
+
+ private:
+  Result<JUnitRun, JUnitTrouble> once(std::optional<int> order) const {
+    const cage::RunEnd ended = cage::run_program(tests(order), patience(kRun));
     JUnitRun result = read(ended.output);
     if (result.ran != count()) return Failure{JUnitTrouble{not_all(ended)}};
     return result;
   }
 
- private:
+  Result<JUnitRun, JUnitTrouble> in_each_order() const {
+    JUnitRun all{count(), {}};
+    std::map<std::string, int> failures;
+    for (int order = 0; order < jvm::kOrders; ++order) {
+      auto one = once(order);
+      if (!one) return one;
+      for (const auto& [test, why] : one.value().failed) {
+        all.failed.emplace(test, why);
+        ++failures[test];
+      }
+    }
+    for (const auto& [test, times] : failures)
+      if (times < jvm::kOrders) all.unsteady[test] = "it depends on the order of Set.of or Map.of";
+    return all;
+  }
+
   void say(const char* stage) const {
     if (settings_.on_progress) settings_.on_progress({.doing = stage});
   }
@@ -200,11 +225,13 @@ class JUnitRunner {
     return javac;
   }
 
-  cage::Command tests() const {
+  cage::Command tests(std::optional<int> order) const {
     cage::Command java = jvm::tool(java_.home, "java", path_, folder_);
     java.walls = walls();
     java.words.insert(java.words.end(), {"-ea", "-XX:-OmitStackTraceInFastThrow", "-Xss16m", "-cp",
                                          folder_ + ":" + path_});
+    if (order)
+      java.words.insert(java.words.end(), {std::string(jvm::kOrderClass), std::to_string(*order)});
     const bool is_four = settings_.junit == JUnit::four;
     if (is_four)
       java.words.emplace_back("org.junit.runner.JUnitCore");
@@ -244,7 +271,7 @@ class JUnitRunner {
 
 Result<JUnitRun, JUnitTrouble> run_junit(const programs::JavaPlace& java,
                                          const std::vector<SourceFile>& files,
-                                         const Settings& settings) {
+                                         const Settings& settings, Orders orders) {
   const auto jars_path = class_path(settings.junit);
   if (!jars_path) return Failure{JUnitTrouble{jars_path.error()}};
   if (const std::string lacks = cage::why_no_cage();
@@ -252,7 +279,7 @@ Result<JUnitRun, JUnitTrouble> run_junit(const programs::JavaPlace& java,
     return Failure{JUnitTrouble{fmt::format(
         "the sandbox is not available: {}; --replay trusted runs them without it\n", lacks)}};
   const cage::Scratch folder = cage::temporary_folder();
-  return JUnitRunner(java, files, settings, jars_path.value(), folder.path()).run();
+  return JUnitRunner(java, files, settings, jars_path.value(), folder.path()).run(orders);
 }
 
 }  // namespace heapsum::testgen

@@ -2,6 +2,7 @@
 // Generated tests, compiled by javac and run by JUnit.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <string>
 #include <vector>
@@ -13,8 +14,12 @@ namespace heapsum::testgen {
 
 struct JUnitRun {
   std::size_t ran = 0;
-  std::map<std::string, std::string> failed;  // by test: what JUnit says of it, on one line
+  std::map<std::string, std::string> failed;      // by test: what JUnit says of it, on one line
+  std::map<std::string, std::string> unsteady{};  // by test: why it ends differently in two runs
 };
+
+/// `several`: JUnit runs once for each order of Set.of and Map.of in heapsum/jvm/orders.hpp.
+enum class Orders : std::uint8_t { any, several };
 
 struct JUnitTrouble {
   std::string message;
@@ -26,6 +31,6 @@ struct JUnitTrouble {
 /// where JUnit does not run them all.
 Result<JUnitRun, JUnitTrouble> run_junit(const programs::JavaPlace& java,
                                          const std::vector<SourceFile>& files,
-                                         const Settings& settings);
+                                         const Settings& settings, Orders orders);
 
 }  // namespace heapsum::testgen

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <functional>
 #include <map>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -120,7 +121,7 @@ class JavaWriting {
     std::vector<GeneratedFile> all;
     std::ranges::transform(files, std::back_inserter(all), generated);
     // The tests of equiv are those of the differences that are left.
-    if (settings_.oracle != Oracle::state) keep_earlier_tests(all);
+    if (settings_.oracle != Oracle::state) keep_earlier_tests(all, partly_tested());
     for (const SourceFile& f : files) {
       write_generated(generated(f));
       written_.files.emplace_back(generated(f).path, f.tests.size());
@@ -179,9 +180,42 @@ class JavaWriting {
     return write().files;
   }
 
+  /// A test of a path has met only the one order that lowering assumes. Those by calls have run with several already.
+  [[nodiscard]] Orders orders() const {
+    const auto has_drawn_order = [](const auto& named) {
+      return named.second.starts_with("java/util/ImmutableCollections$Set") ||
+             named.second.starts_with("java/util/ImmutableCollections$MapN");
+    };
+    for (std::size_t m = 0; m < methods_.size(); ++m)
+      if (!methods_[m].tests.empty() &&
+          std::ranges::any_of(targets_.methods[m].java->classes, has_drawn_order))
+        return Orders::several;
+    return Orders::any;
+  }
+
+  /// Returns the names in tests of the methods that have an overload without a test.
+  [[nodiscard]] std::set<std::string> partly_tested() const {
+    std::set<programs::Entry> tested;
+    for (std::size_t m = 0; m < methods_.size(); ++m)
+      if (!methods_[m].tests.empty()) tested.insert(entry_of(targets_.methods[m]));
+    if (calls_ != nullptr)
+      for (const CallTest& t : calls_->tests) tested.insert(t.entry);
+    std::set<std::string> names;
+    for (const programs::Entry& entry : tested) {
+      const auto file = targets_.java->classes().find(entry.owner);
+      if (!file || file.value() == nullptr) continue;
+      for (const classfile::Method& m : file.value()->methods)
+        if (entry.method.starts_with(fmt::format("{}(", m.name)) && !m.flags.is_synthetic() &&
+            !m.flags.is_private() &&
+            !tested.contains({entry.owner, fmt::format("{}{}", m.name, m.descriptor)}))
+          names.emplace(m.name == "<init>" ? "constructor" : m.name);
+    }
+    return names;
+  }
+
   /// What javac refuses takes no other test with it.
   std::vector<SourceFile> confirmed(std::vector<SourceFile> files) {
-    auto run = run_junit(targets_.java->place(), files, settings_);
+    auto run = run_junit(targets_.java->place(), files, settings_, orders());
     while (!run) {
       const auto refused = run.error().refused;
       if (refused.empty()) {
@@ -191,10 +225,11 @@ class JavaWriting {
       }
       files = files_without(without_typed(refused));
       if (files.empty()) return {};
-      run = run_junit(targets_.java->place(), files, settings_);
+      run = run_junit(targets_.java->place(), files, settings_, orders());
     }
     written_.compiled = run.value().ran;
-    const auto failed = unexpected(run.value());
+    auto failed = run.value().unsteady;
+    failed.merge(unexpected(run.value()));
     without_typed(failed);
     fall_back(failed, [this](std::size_t m) { return exactly(m); });
     if (!failed.empty() &&

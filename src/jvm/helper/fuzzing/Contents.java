@@ -44,14 +44,21 @@ record Contents(List<Object> elements, int size, boolean isOrdered) {
 
   private static Contents ofCollection(Object o, int most) {
     if (!((o instanceof Map<?, ?> map ? map.entrySet() : o) instanceof Collection<?> collection)) return null;
-    // The spliterators of some views and of the enum containers do not report their order.
-    boolean isOrdered = collection.size() < 2 || o instanceof List || o instanceof java.util.SortedMap || o instanceof java.util.EnumMap
-        || o instanceof java.util.EnumSet || o.getClass().getName().startsWith("java.util.AbstractMap$")
-        || collection.spliterator().hasCharacteristics(Spliterator.ORDERED);
+    boolean isOrdered = collection.size() < 2 || hasOrder(o, collection);
     List<Object> all = new ArrayList<>();
     if (isOrdered || collection.size() <= most)
       for (Iterator<?> at = collection.iterator(); all.size() < most && at.hasNext(); ) all.add(at.next());
     return new Contents(all, collection.size(), isOrdered);
+  }
+
+  /** The spliterators of some views and of the enum containers do not report their order. */
+  private static boolean hasOrder(Object o, Collection<?> collection) {
+    if (o instanceof List || o instanceof java.util.SortedMap || o instanceof java.util.EnumMap || o instanceof java.util.EnumSet) return true;
+    if (o.getClass().getEnclosingClass() == java.util.AbstractMap.class && o.getClass().isAnonymousClass()) {
+      Map<?, ?> viewed = Reflection.get(o, o.getClass(), "this$0");
+      return viewed.getClass().getClassLoader() != null || hasOrder(viewed, viewed.entrySet());
+    }
+    return collection.spliterator().hasCharacteristics(Spliterator.ORDERED);
   }
 
   /** The string of the object has all of its state, and comes from the JDK. */

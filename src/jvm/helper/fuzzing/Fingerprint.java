@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /** A hash of the objects that a run holds, with their private fields and their sharing. It never shows a difference by itself. */
 final class Fingerprint implements Runnable {
-  private static final int MOST_OBJECTS = 200, MOST_OF_ALL = 100_000;
+  private static final int MOST_OBJECTS = 200, MOST_OF_ALL = 100_000, MOST_ELEMENTS = 4_000_000;
   private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
     @Override
     protected List<Field> computeValue(Class<?> of) {
@@ -58,16 +58,33 @@ final class Fingerprint implements Runnable {
     }
   }
 
+  /** An array of primitives needs no copy, so it may have any length. */
+  private void addNumbers(Object array) {
+    add(java.lang.reflect.Array.getLength(array));
+    if (array instanceof boolean[] all) for (boolean one : all) hash = mixed(hash, one ? 1 : 0);
+    if (array instanceof byte[] all) for (byte one : all) hash = mixed(hash, one);
+    if (array instanceof char[] all) for (char one : all) hash = mixed(hash, one);
+    if (array instanceof short[] all) for (short one : all) hash = mixed(hash, one);
+    if (array instanceof int[] all) for (int one : all) hash = mixed(hash, one);
+    if (array instanceof long[] all) for (long one : all) hash = mixed(hash, one);
+    if (array instanceof float[] all) for (float one : all) hash = mixed(hash, Float.floatToIntBits(one));
+    if (array instanceof double[] all) for (double one : all) hash = mixed(hash, Double.doubleToLongBits(one));
+  }
+
   @Override
   public void run() {
     for (int n = 0; n < reached.size(); n++) {
       Object o = reached.get(n);
       try {
-        Contents contents = most == MOST_OF_ALL ? Contents.of(o, most) : Contents.of(o);
+        if (most == MOST_OF_ALL && o.getClass().isArray() && o.getClass().getComponentType().isPrimitive()) {
+          addNumbers(o);
+          continue;
+        }
+        Contents contents = most == MOST_OF_ALL ? Contents.of(o, MOST_ELEMENTS) : Contents.of(o);
         if (contents == null) {
           for (Field f : FIELDS.get(o.getClass())) add(f.get(o));
         } else {
-          if (most == MOST_OF_ALL && contents.size() > most) return;
+          if (most == MOST_OF_ALL && contents.size() > MOST_ELEMENTS) return;
           add(contents.size());
           for (Object element : contents.elements()) add(element);
         }

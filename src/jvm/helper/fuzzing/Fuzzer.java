@@ -30,6 +30,7 @@ final class Fuzzer implements Runnable {
   private static final Properties PROPERTIES = (Properties) System.getProperties().clone();
   private static final Map<String, byte[]> PROBED = new HashMap<>();  // by URL
   private static Classes classes;
+  private static int order = -1;
 
   private final List<URL> path = new ArrayList<>();
   private final Map<String, byte[]> driver = new HashMap<>();
@@ -106,6 +107,7 @@ final class Fuzzer implements Runnable {
         case "samples" -> samples = Integer.parseInt(request[1]);
         case "sample" -> batch.add(given = new HashMap<>());
         case "reset" -> reset();
+        case "order" -> useOrder(Integer.parseInt(request[1]));
         case "measure" -> Branches.measured = URLDecoder.decode(request[1], StandardCharsets.UTF_8);
         default -> {
           String number = request[request.length - 1];
@@ -116,6 +118,11 @@ final class Fuzzer implements Runnable {
       }
     }
     return null;
+  }
+
+  private static void useOrder(int number) {
+    if (number != order) HeapsumOrder.choose(number);
+    order = number;
   }
 
   private static void reset() throws IOException {
