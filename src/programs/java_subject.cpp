@@ -248,7 +248,9 @@ bool JavaSubject::turn_to(const std::string& of_class) {
   for (const std::string& name : beside_) {
     std::string plain = name;
     std::ranges::replace(plain, '$', '/');
-    if (plain == wanted || plain.ends_with("/" + wanted)) known.push_back(name);
+    if (plain == wanted || plain.ends_with("/" + wanted) || name.ends_with("/" + wanted) ||
+        name.ends_with("$" + wanted))
+      known.push_back(name);
   }
   const auto at = std::ranges::find_if(known, [&](const std::string& name) {
     const auto found = classes_.find(name);

@@ -2,11 +2,6 @@
 #include <heapsum/programs/library.hpp>
 
 #include <algorithm>
-#include <filesystem>
-#include <utility>
-
-#include <heapsum/base/files.hpp>
-#include <heapsum/classfile/class_path.hpp>
 
 namespace heapsum::programs {
 
@@ -30,22 +25,18 @@ constexpr std::string_view kCProver =
 constexpr std::string_view kAnalysis =
 #include <embedded/programs/library/Analysis.java.inc>
     ;
-
-bool is_there(const std::string& class_path, std::string_view name) {
-  auto opened = classfile::ClassPath::open(class_path, "");
-  if (!opened) return false;
-  classfile::ClassPath classes = std::move(opened).value();
-  const auto found = classes.find(std::string(name));
-  return found && found.value() != nullptr;
-}
-
-/// The text has "p.C", or "p.*" and "C".
-bool names(const std::string& text, const LibraryClass& c) {
-  const std::string whole = classfile::java_name(c.name);
-  const std::string package = whole.substr(0, whole.rfind('.'));
-  const auto has = [&](const std::string& part) { return text.find(part) != std::string::npos; };
-  return has(whole) || (has(package + ".*") && has(whole.substr(package.size() + 1)));
-}
+constexpr std::string_view kSymbolic =
+#include <embedded/programs/library/Symbolic.java.inc>
+    ;
+constexpr std::string_view kConcrete =
+#include <embedded/programs/library/Concrete.java.inc>
+    ;
+constexpr std::string_view kPreconditions =
+#include <embedded/programs/library/Preconditions.java.inc>
+    ;
+constexpr std::string_view kPartition =
+#include <embedded/programs/library/Partition.java.inc>
+    ;
 
 }  // namespace
 
@@ -55,30 +46,16 @@ const std::vector<LibraryClass>& library() {
                                              {"gov/nasa/jpf/symbc/Debug", kDebug},
                                              {"gov/nasa/jpf/vm/Verify", kVerify},
                                              {"org/cprover/CProver", kCProver},
-                                             {"jbse/meta/Analysis", kAnalysis}};
+                                             {"jbse/meta/Analysis", kAnalysis},
+                                             {"gov/nasa/jpf/symbc/Symbolic", kSymbolic},
+                                             {"gov/nasa/jpf/symbc/Concrete", kConcrete},
+                                             {"gov/nasa/jpf/symbc/Preconditions", kPreconditions},
+                                             {"gov/nasa/jpf/symbc/Partition", kPartition}};
   return all;
 }
 
 bool is_of_library(std::string_view internal_name) {
   return std::ranges::find(library(), internal_name, &LibraryClass::name) != library().end();
-}
-
-std::vector<std::string> write_library_for(const std::string& text, const std::string& class_path,
-                                           const std::string& folder) {
-  std::vector<LibraryClass> wanted;
-  for (const LibraryClass& c : library())
-    if (names(text, c) && !is_there(class_path, c.name)) wanted.push_back(c);
-  if (!wanted.empty() && wanted[0].name != library()[0].name &&
-      !is_there(class_path, library()[0].name))
-    wanted.push_back(library()[0]);  // the others ask it
-  std::vector<std::string> files;
-  for (const LibraryClass& c : wanted) {
-    const std::filesystem::path file =
-        std::filesystem::path(folder) / (std::string(c.name) + ".java");
-    write_file(file, c.source);
-    files.push_back(file.string());
-  }
-  return files;
 }
 
 }  // namespace heapsum::programs

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <iterator>
 #include <optional>
 #include <sstream>
 
@@ -18,6 +17,7 @@
 
 #include "javac.hpp"
 #include "sources/neighbours.hpp"
+#include "sources/with_library.hpp"
 
 namespace heapsum::programs {
 
@@ -77,12 +77,11 @@ Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& i
   std::optional<Contracted> woven = std::move(contracts).value();
   const auto text = read_text_file(wanted.program, TextKind::java, wanted.encoding);
   if (!text) return Failure{text.error()};
-  std::vector<std::string> sources =
+  const std::vector<std::string> sources =
       woven ? woven->files : std::vector{as_javac_reads_it(wanted.program, text.value(), into)};
-  std::ranges::move(write_library_for(text.value(), wanted.class_path, into),
-                    std::back_inserter(sources));
   const std::string class_path = lookup_path(wanted);
-  const auto ran = run_javac(wanted, {wanted.program, sources, class_path, into});
+  const auto ran = compile_with_library(wanted, {wanted.program, sources, class_path, into},
+                                        text.value(), wanted.class_path);
   if (!ran) return Failure{ran.error()};
   const cage::RunEnd& end = ran.value();
   if (woven)

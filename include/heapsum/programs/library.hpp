@@ -19,10 +19,6 @@ struct LibraryClass {
 const std::vector<LibraryClass>& library();
 bool is_of_library(std::string_view internal_name);
 
-/// Writes those that the text of a source names and the class path lacks into the folder. Gives the files.
-std::vector<std::string> write_library_for(const std::string& text, const std::string& class_path,
-                                           const std::string& folder);
-
 /// Writes heapsum.Any into a folder, which is made: the source, and a jar of the source and the class, by the javac of the JDK or of
 /// PATH. Gives the files, or says in a sentence why there are none.
 Result<std::vector<std::string>, std::string> write_any(const std::string& folder,

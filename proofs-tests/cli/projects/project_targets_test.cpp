@@ -67,6 +67,18 @@ TEST(Project, AFolderOfSourcesIsCheckedWithPathsFromItsRoot) {
   EXPECT_EQ(folder.run(line + "1").out, folder.run(line + "4").out);
 }
 
+TEST(Project, ANestedClassIsFoundByItsBinaryNameWithoutItsPackage) {
+  HS_NEEDS_JDK();
+  const InputFolder folder;
+  folder.write(
+      "src/lists/Lane.java",
+      "package lists; class Lane { static class Post { static class Tip { void m() {} } } }");
+  for (const std::string name : {"Lane$Post$Tip", "Post$Tip", "Post.Tip", "lists.Lane$Post$Tip"})
+    EXPECT_TRUE(
+        ends(folder.run("heapsum check src --replay off --entry '" + name + ".m'"), 0, "safe"));
+  EXPECT_TRUE(ends(folder.run("heapsum check src --entry 'ost$Tip.m'"), 2, "has no class"));
+}
+
 TEST(Project, OfSeveralFilesOnlyThoseThatAreNamedAreChecked) {
   HS_NEEDS_JDK();
   const InputFolder folder;

@@ -27,6 +27,18 @@ TEST(JmlLoops, SpecificationsAreAssertedAtEachHead) {
                         9);
 }
 
+TEST(JmlLoops, AFrameInTheSpellingOfKeyLeavesOutLocalVariablesButNoField) {
+  HS_NEEDS_JDK();
+  expect_named_verdicts(checked_within_bounds(R"(class T {
+  int total;
+  void local() { int n = 0; /*@ maintaining true; assignable \nothing; @*/ while (n < 2) n++; }
+  void parameter(int n) { n = 0; /*@ maintaining true; modifies total; @*/ while (n < 2) total = n++; }
+  void fieldWrong() { int n = 0; /*@ maintaining true; assignable \nothing; @*/ while (n < 2) { n++; total++; } }
+  void hiddenOpen() { int total = 0; /*@ maintaining true; assignable \nothing; @*/ while (total < 2) this.total = total++; }
+})"),
+                        4);
+}
+
 TEST(JmlLoops, WithAllClausesTrueTheWovenClassPrintsWhatThePlainOneDoes) {
   HS_NEEDS_JDK();
   const std::vector<std::string> shapes{

@@ -102,5 +102,75 @@ TEST_F(OtherDrivers, AnAssertionThatWouldEndTheJvmIsReproducedToo) {
   expect_failures("-cp lib", {8, 9, 10});
 }
 
+TEST_F(OtherDrivers, NoHandlerHidesAnAssertionOfJbse) {
+  folder_.write("D.java", R"(import jbse.meta.Analysis;
+  public class D {
+    static void ignored(int x) { try { Analysis.ass3rt(x != 3); } catch (Throwable t) { } }
+    static void replaced(int x) { try { if (x == 4) Analysis.fail(); }
+                                  catch (Error e) { throw new IllegalStateException(); } }
+  })");
+  expect_failures("", {3, 4});
+}
+
+TEST_F(OtherDrivers, ARangeOfPathFinderHasItsBoundsInEitherOrder) {
+  folder_.write("D.java", R"(import gov.nasa.jpf.vm.Verify;
+  public class D {
+    public static void main(String[] words) {
+      int n = Verify.getInt(3, 1), m = Verify.random(-2);
+      assert 1 <= n && n <= 3 && -2 <= m && m <= 0;
+      assert n != 2;
+      assert m != -1;
+      assert Verify.getIntFromList(5, 7) != 6;
+      assert Verify.getIntFromList(5, 7) != 7;
+    }
+  })");
+  expect_failures("", {6, 7, 9});
+}
+
+TEST_F(OtherDrivers, AValueOfPathFinderKeepsItsPromise) {
+  folder_.write("D.java", R"(import gov.nasa.jpf.symbc.Debug;
+  public class D {
+    public static void main(String[] words) {
+      String s = Debug.makeSymbolicString("s", 2);
+      assert s.length() == 2 && Debug.makeSymbolicNull("n") == null && !Debug.matchAbstractState(s);
+      assert s.charAt(1) != 'x';
+      assert Debug.addSymbolicInt(1, "i") != 5;
+    }
+  })");
+  expect_failures("", {6, 7});
+  compile_library("Debug.java", R"(package gov.nasa.jpf.symbc; public class Debug {
+      public static native char makeSymbolicChar(String s);
+      public static native Object makeSymbolicNull(String s);
+      public static native int addSymbolicInt(int n, String s);
+      public static native boolean matchAbstractState(Object o);
+      public static String makeSymbolicString(String s, int n) {
+        return new String(new char[] {makeSymbolicChar(s), makeSymbolicChar(s)}); } })");
+  expect_failures("-cp lib", {6, 7});
+}
+
+TEST_F(OtherDrivers, AnnotationsCompileAndACallWithoutAModelIsAReason) {
+  folder_.write("D.java", R"java(import gov.nasa.jpf.symbc.*;
+  public class D {
+    @Symbolic("true") int n;
+    @Concrete("true") @Partition({"n>0"}) @Preconditions("n>1") void m() {
+      gov.nasa.jpf.vm.Verify.beginAtomic();
+      Debug.makeFieldsSymbolic("this", this);
+    }
+  })java");
+  EXPECT_TRUE(ends(run("check"), 5, "makeFieldsSymbolic"));
+}
+
+TEST_F(OtherDrivers, ASourceThatJavacFindsGetsTheClassesThatItNames) {
+  folder_.write("D.java", R"(public class D {
+    public static void main(String[] words) { assert Die.roll() != 6; } })");
+  for (const char* die :
+       {"import heapsum.Any; class Die { static int roll() { return Any.anyInt(); } }",
+        "import gov.nasa.jpf.vm.*;\nclass Die { static int roll() { return Verify.random(6); } }",
+        "class Die { static int roll() { return org.cprover.CProver.nondetInt(); } }"}) {
+    folder_.write("Die.java", die);
+    expect_failures("", {2});
+  }
+}
+
 }  // namespace
 }  // namespace heapsum::testing::other_drivers_test

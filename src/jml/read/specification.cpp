@@ -141,7 +141,8 @@ class SpecificationReader {
   }
 
   void keep(Said said, const Token& word) {
-    if (said.kind == Kind::assignable && !found_.in_body.empty()) said.kind = Kind::loop_writes;
+    said.is_heap_only = said.kind == Kind::assignable && !found_.in_body.empty();
+    if (said.is_heap_only) said.kind = Kind::loop_writes;
     const bool is_statement = said.kind >= Kind::assert_that;
     if (is_statement != (where_ == Where::in_body)) {
       const char* where = is_statement ? "outside of" : "inside";

@@ -23,6 +23,7 @@ struct Said {
   std::string variable{};   // of signals: its name, or empty
   bool is_static = false, is_private = false;  // of a clause of a type
   bool has_semicolon = true;
+  bool is_heap_only = false;  // a loop's frame in KeY's spelling, which leaves local variables out
 };
 
 /// A specification case. Nested cases are flattened, and `old` declarations are substituted.

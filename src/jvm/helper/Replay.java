@@ -155,6 +155,7 @@ final class Replay {
     thread.setDaemon(true);
     thread.start();
     thread.join(Long.parseLong(last[5]));
+    if (Unknown.Answers.failure != null && said[0] == null) return threw(Unknown.Answers.failure);
     return said[0] == null ? "timeout" : said[0].replace('\n', ' ');
   }
 
@@ -381,17 +382,21 @@ final class Replay {
     if (!call[4].equals("static") && receiver == null) throw new IllegalStateException("no receiver");
     try {
       result = Reflection.call(receiver, method.getDeclaringClass(), call[2], types, values);
-      return "returned";
     } catch (Throwable thrown) {
       exception = thrown;
-      if (keys.failsAlike(thrown)) return "cannot add a key whose own code fails";
-      StringBuilder said = new StringBuilder("threw " + thrown.getClass().getName());
-      StackTraceElement[] frames = thrown.getStackTrace();
-      for (int i = 0; i < Math.min(frames.length, FRAMES); ++i)
-        if (!isOfHelper(frames[i]))
-          said.append(' ').append(frames[i].getFileName()).append(':').append(frames[i].getLineNumber());
-      return said.toString();
     }
+    if (Unknown.Answers.failure != null) exception = Unknown.Answers.failure;
+    if (exception == null) return "returned";
+    return keys.failsAlike(exception) ? "cannot add a key whose own code fails" : threw(exception);
+  }
+
+  private static String threw(Throwable thrown) {
+    StringBuilder said = new StringBuilder("threw " + thrown.getClass().getName());
+    StackTraceElement[] frames = thrown.getStackTrace();
+    for (int i = 0; i < Math.min(frames.length, FRAMES); ++i)
+      if (!isOfHelper(frames[i]))
+        said.append(' ').append(frames[i].getFileName()).append(':').append(frames[i].getLineNumber());
+    return said.toString();
   }
 
   /** The helper's frames are not reported: a file of the program may have the same name as one of ours. */

@@ -6,6 +6,7 @@ final class Unknown {
 
   Unknown(Iterable<String[]> lines) {
     Answers.ALL.clear();
+    Answers.failure = null;
     all.put("jbse/meta/Analysis", new java.util.HashMap<>(java.util.Map.of("fail()V", FAILS)));
     for (String[] line : lines)
       if (line[0].equals("unknown"))
@@ -25,6 +26,9 @@ final class Unknown {
   public static final class Answers {
     private static final java.util.Map<String, java.util.ArrayDeque<Object[]>> ALL = new java.util.HashMap<>();
 
+    /** The first failed assertion of JBSE. It ends the run there, so it counts whatever a handler does with it. */
+    static volatile AssertionError failure;
+
     static void add(String key, Object answer) {
       ALL.computeIfAbsent(key, k -> new java.util.ArrayDeque<>()).add(new Object[] {answer});
     }
@@ -35,7 +39,9 @@ final class Unknown {
     }
 
     public static void nextV(String key) {
-      if (key.equals(FAILS)) throw new AssertionError();
+      if (!key.equals(FAILS)) return;
+      if (failure == null) failure = new AssertionError();
+      throw failure;
     }
 
     public static boolean nextZ(String key) {

@@ -23,7 +23,8 @@ using classfile::FieldType;
 // Of these methods models/texts/unknown.txt has those that promise more.
 constexpr auto kKnown = std::to_array<std::string_view>({
     "heapsum.Any.any*", "org.sosy_lab.sv_benchmarks.Verifier.nondet[BCDFILS]*",
-    "gov.nasa.jpf.symbc.Debug.makeSymbolic*", "gov.nasa.jpf.vm.Verify.getBoolean",
+    "gov.nasa.jpf.symbc.Debug.makeSymbolic*", "gov.nasa.jpf.symbc.Debug.addSymbolic*",
+    "gov.nasa.jpf.vm.Verify.getBoolean", "gov.nasa.jpf.vm.Verify.randomBool",
     "org.cprover.CProver.nondet[BCDFILS]*",  // the others answer what the caller casts to
 });
 
@@ -39,8 +40,16 @@ bool is_named(const std::vector<std::string>& patterns, std::string_view owner,
 bool is_native_report(const MethodPlace& place) {
   const std::string_view name = place.method->name;
   return !place.method->code && place.owner->name == "gov/nasa/jpf/symbc/Debug" &&
-         (name.starts_with("print") ||
+         (name.starts_with("print") || name == "PC4Z3" ||
           (name.starts_with("get") && place.method->descriptor.ends_with(")Ljava/lang/String;")));
+}
+
+/// These methods of Symbolic PathFinder are named like its sources of values, but promise more: a length, or null.
+bool is_constrained(const MethodPlace& place) {
+  const classfile::Method& m = *place.method;
+  return place.owner->name == "gov/nasa/jpf/symbc/Debug" && m.name.starts_with("makeSymbolic") &&
+         m.name != "makeSymbolicRef" &&
+         (m.name == "makeSymbolicNull" || !m.descriptor.starts_with("(Ljava/lang/String;)"));
 }
 
 bool calls_one(const classfile::ClassFile& file, const std::vector<std::string>& patterns) {
@@ -69,6 +78,7 @@ bool asks_unknowns(classfile::ClassPath& classes, const std::vector<std::string>
 bool Answers::is_unknown(const MethodPlace& place) const {
   const std::string_view name = place.method->name;
   if (is_native_report(place)) return true;
+  if (is_constrained(place)) return false;
   return is_named(patterns_, place.owner->name, name) && name != "<init>" && name != "<clinit>";
 }
 

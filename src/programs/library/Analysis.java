@@ -15,7 +15,7 @@ public final class Analysis {
   }
 
   public static void ass3rt(boolean condition) {
-    if (!condition) throw new AssertionError();
+    if (!condition) fail();
   }
 
   public static void fail() {

@@ -17,6 +17,7 @@
 #include "javac.hpp"
 #include "layout.hpp"
 #include "sources/neighbours.hpp"
+#include "sources/with_library.hpp"
 #include "subject.hpp"
 
 namespace heapsum::programs {
@@ -43,11 +44,12 @@ class SourceCompiler {
       if (std::string wrong = add(file); !wrong.empty()) return Failure{std::move(wrong)};
     if (named_.empty()) return named_;
     const std::string others = joined_path({joined_path(layout_.class_roots), wanted_.class_path});
-    std::vector<std::string> files = write_library_for(texts_, others, into_);
+    std::vector<std::string> files;
     for (const auto& [read, given] : given_) files.push_back(read);
     // javac finds further sources in the class path.
     const std::string class_path = joined_path({joined_path(layout_.source_roots), others});
-    const auto end = run_javac(wanted_, {wanted_.program, files, class_path, into_});
+    const auto end =
+        compile_with_library(wanted_, {wanted_.program, files, class_path, into_}, texts_, others);
     if (!end) return Failure{end.error()};
     if (!wanted_.is_ours) fmt::print(stderr, "{}", with_given_names(end.value().output));
     if (end.value().code != 0)

@@ -10,12 +10,12 @@
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/cage/temporary_folder.hpp>
-#include <heapsum/programs/library.hpp>
 
 #include "javac.hpp"
 #include "project/layout.hpp"
 #include "sketch.hpp"
 #include "subject.hpp"
+#include "with_library.hpp"
 
 namespace heapsum::programs {
 
@@ -99,9 +99,7 @@ class Neighbours {
       what.sources.push_back(as_javac_reads_it(file, text.value(), work.path()));
       texts += text.value();
     }
-    for (std::string& file : write_library_for(texts, class_path_, work.path()))
-      what.sources.push_back(std::move(file));
-    const auto end = run_javac(wanted_, what);
+    const auto end = compile_with_library(wanted_, what, texts, class_path_);
     if (!end) return end.error();
     if (end.value().code == 0) return adopt(work.path());
     const std::string& said = end.value().output;

@@ -232,7 +232,9 @@ class BodyWriter {
       listed.insert(listed.end(), s->words.begin(), s->words.end());
     }
     const Said& first = *frames[0];
-    const LoopFrame frame = loop_frame(text, listed, context_);
+    const bool is_heap_only = std::ranges::all_of(frames, &Said::is_heap_only);
+    const LoopFrame frame =
+        loop_frame(text, listed, is_heap_only ? Locals::free : Locals::listed, context_);
     if (!frame.why_not.empty()) left_out(first.where, frame.why_not);
     const std::uint32_t line = writer_.line(first, {0, first.words.size()});
     for (const std::string& variable : frame.kept) {

@@ -54,9 +54,19 @@ bool has_value(const std::string& name, const Context& context) {
          context.types.visible_field(context.type, name).field != nullptr;
 }
 
+bool is_local(const std::string& name, const Context& context) {
+  return context.locals.contains(name) ||
+         std::ranges::count(context.method->parameters, name, &Variable::name) > 0;
+}
+
+std::string unchecked_write(const std::string& target) {
+  return fmt::format("that the loop's write to {} is within loop_writes", target);
+}
+
 }  // namespace
 
-LoopFrame loop_frame(const Tokens& code, const Tokens& listed, const Context& context) {
+LoopFrame loop_frame(const Tokens& code, const Tokens& listed, Locals locals,
+                     const Context& context) {
   std::set<std::string> allowed, assigned;
   for (const Tokens& one : locations_in(listed, context.types, context.type, *context.method)) {
     const std::string text = written(one, 0, one.size());
@@ -64,14 +74,21 @@ LoopFrame loop_frame(const Tokens& code, const Tokens& listed, const Context& co
   }
   LoopFrame frame;
   if (allowed.contains("\\everything")) return frame;
-  for (const Stretch left : assigned_in(code, {0, code.size()}))
+  std::set<std::string> fields;  // `this.x` is not a local variable x
+  for (const Stretch left : assigned_in(code, {0, code.size()})) {
     assigned.insert(with_any_index(code, left));
+    if (code[left.begin].is("this")) fields.insert(with_any_index(code, left));
+  }
   const auto own = locals_in(code, {0, code.size()});
   for (const std::string& target : assigned) {
     const std::size_t step = target.find_first_of(".[");
     const std::string root = target.substr(0, step);
     if (step == std::string::npos) {
       if (own.contains(target) || allowed.contains(target)) continue;
+      if (locals == Locals::free && is_local(target, context)) {
+        if (fields.contains(target)) frame.why_not = unchecked_write(target);
+        continue;
+      }
       if (has_value(target, context)) {
         frame.kept.insert(target);
         continue;
@@ -81,7 +98,7 @@ LoopFrame loop_frame(const Tokens& code, const Tokens& listed, const Context& co
                 allowed.contains(target.substr(0, target.rfind('.')) + ".*"))) {
       continue;
     }
-    frame.why_not = fmt::format("that the loop's write to {} is within loop_writes", target);
+    frame.why_not = unchecked_write(target);
   }
   for (std::size_t i = 0; i + 1 < code.size(); ++i)
     if (code[i].is_word() && code[i + 1].is("(") && !is_pure_call(code[i].text, context.types))
