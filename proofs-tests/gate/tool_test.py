@@ -1,7 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Tests tools/gate. cli/terminal/tools_test.cpp runs this."""
+import hashlib
 import json
+import os
+import re
 import shutil
 import subprocess
 import sys
@@ -9,11 +12,15 @@ import tempfile
 import unittest
 from itertools import combinations
 from pathlib import Path
+from unittest.mock import patch
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tools/gate"))
+from gate_costs import Cost  # noqa: E402
 from gate_facts import facts_of  # noqa: E402
+from gate_faults import caught_faults  # noqa: E402
 from gate_files import read_table  # noqa: E402
+from gate_programs import generated  # noqa: E402
 from gate_rows import AXES, Row, lines_of  # noqa: E402
 from gate_rules import Answer, is_new_success, is_unfinished, judged, losses  # noqa: E402
 
@@ -24,8 +31,8 @@ def row_of(command="check", program="A.java"):
     return Row(f"{command} {program} --max-work {LIMIT}", "")
 
 
-def answer(end, *facts, work=LIMIT):
-    return Answer(str(end), dict.fromkeys(facts, work))
+def answer(end, *facts, work=LIMIT, cost=None):
+    return Answer(str(end), dict.fromkeys(facts, work), cost)
 
 
 def lost(old, new, command="check"):
@@ -70,6 +77,20 @@ class Rules(unittest.TestCase):
         self.assertEqual(lost(answer(0, "m safe", work=10), answer(0, "m safe", work=50)), [])
         self.assertEqual(lost(answer(0, "m safe", work=10), answer(0, "m safe", work=51)), ["more work: m safe"])
 
+    def test_a_tripled_cost_fails_unless_it_buys_a_new_fact(self):
+        old = answer(5, "m safe", cost=Cost(950, 0))
+        self.assertEqual(lost(old, answer(5, "m safe", cost=Cost(2949, 0))), [])
+        self.assertEqual(lost(old, answer(5, "m safe", cost=Cost(2950, 0))), ["the cost has tripled"])
+        self.assertEqual(lost(old, answer(5, "m safe", cost=Cost(950, 7))), ["the cost has tripled"])
+        self.assertEqual(lost(old, answer(5, "m safe", "n safe", cost=Cost(9000, 0))), [])
+        self.assertEqual(lost(answer(0, cost=Cost(1, 0)), answer(0, cost=Cost(30, 0))), [])
+
+    def test_the_generated_programs_are_those_that_the_releases_answered(self):
+        table = read_table(ROOT / "proofs-tests/gate/answers.tsv")
+        names = sorted({name for row in table for name in row.programs if name.startswith("generated/")})
+        texts = "".join(generated()[name] for name in names)
+        self.assertEqual(hashlib.sha256(texts.encode()).hexdigest()[:16], "83d0735b7ecc9777")
+
     def test_an_unfinished_run_gets_a_higher_limit(self):
         old = answer(0, "paths = 7")
         self.assertTrue(is_unfinished(row_of(), [old], answer(0)))
@@ -110,6 +131,7 @@ class Rules(unittest.TestCase):
 # It stands for a heapsum that proves A.m from a given --max-work on, and whose scan makes A.m fail.
 MOCK = """#!/bin/sh
 test -s "$2" -o -d "$2" -o "$1" = scan || exit 2
+for start in $(seq "${JVMS:-0}"); do "$(dirname "$0")/java"; done
 while [ "$1" != --max-work ]; do shift; done
 if [ "$2" -ge NEEDED ]; then verdict=safe code=0; else verdict=inconclusive code=5; fi
 echo '{"defects": [], "methods": [{"entry": "A.m", "verdict": "'$verdict'"}],
@@ -161,6 +183,30 @@ class Command(unittest.TestCase):
         self.assertIn("that are repaired", self.gate(5_000, 1))
         self.gate(5_000, 0, "--drop-repaired")
         self.assertIn("more work", self.gate(5_000, 1, "--stored", "HEAD"))
+
+    def test_the_mean_cost_of_a_command_may_grow_only_by_a_listed_factor(self):
+        self.shell("ln -s /bin/true java && for n in $(seq 20); do echo a > examples/b$n.javalite; done")
+        rows = ["--only", r"^check examples/b\d+.javalite --max-work 125000"]
+        with patch.dict(os.environ, JVMS="5"):
+            self.shell("git add . && git -c user.name=a -c user.email=a@b commit -q --no-gpg-sign -m a")
+            self.gate(1, 0, "--record", "HEAD", "mock", *rows)
+            self.assertIn("mean cost of check: 1.00 times", self.gate(1, 0, *rows))
+        with patch.dict(os.environ, JVMS="6"):
+            said = self.gate(1, 1, *rows)
+            growth = re.search(r"error: (mean cost of check\n  1\.1\d times that of \w+)", said)
+            (self.root / "proofs-tests/gate/intended.txt").write_text(f"# The reason.\n{growth[1]}\n")
+            self.gate(1, 0, *rows)
+        with patch.dict(os.environ, JVMS="20"):
+            self.assertIn("the cost has tripled", self.gate(1, 1, *rows))
+
+    def test_a_seeded_fault_is_caught_only_by_a_test_that_asserts_its_effect(self):
+        (self.root / "A.java").write_text("public class A {\n  static int one() { return 1; }\n"
+                                          "  static int two() { return 2; }\n}\n")
+        test = "public class ATest { @org.junit.Test public void m() { A.two(); org.junit.Assert.assertEquals(%d, A.one()); } }"
+        (self.root / "tools/ATest.java").write_text(test % 1)
+        self.assertEqual(caught_faults(self.root / "A.java", self.root / "tools"), {"a test catches 2 at 2:29"})
+        (self.root / "tools/ATest.java").write_text(test % 7)
+        self.assertRaises(ValueError, caught_faults, self.root / "A.java", self.root / "tools")
 
     def test_an_exception_needs_a_reason(self):
         self.open.write_text(ENTRY.partition("\n")[2])

@@ -6,23 +6,25 @@ import re
 import subprocess
 import sys
 import tempfile
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Generator, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from functools import cache
 from pathlib import Path
 
+from gate_costs import MEAN_FACTOR, ROWS_OF_MEAN, Cost, Meter, mean_growth
 from gate_files import Entry, FormatError, Table, read_entries, read_table, write_entries, write_table
-from gate_rows import Row, lines_of, number_of
-from gate_rules import Answer, is_new_success, judged, losses, shipped_losses
+from gate_rows import JARS, Row, lines_of, number_of
+from gate_rules import RESULTS, Answer, is_new_success, judged, losses, shipped_losses
 from gate_runs import Runner
 
 ROOT = Path(__file__).resolve().parents[2]
 TABLE, INTENDED, OPEN = (ROOT / "proofs-tests/gate" / name for name in ("answers.tsv", "intended.txt", "open.txt"))
 WORKING_TREE = ""
-CI_PARTS = 4
-ROWS_BETWEEN_SAVES = 50
+CI_PARTS = 6
+ROWS_BETWEEN_SAVES = 5
+MEAN_COST = "mean cost of "
 
 
 def git(*words: str) -> bytes:
@@ -69,6 +71,10 @@ def chosen_rows(rows: Iterable[Row], options: argparse.Namespace) -> list[Row]:
         return (not row.is_java and row.programs[0].startswith("examples/")) or part_of(row.programs[0]) == part
 
     chosen = sorted(row for row in rows if re.search(options.only, row.line) and (not options.ci or is_in_ci(row)))
+    for jar in sorted({row.programs[0] for row in chosen if row.programs[0].startswith(JARS)}):
+        if not Path(jar).exists():
+            print(f"gate: warning: the rows of {jar} are left out, because it is not installed")
+            chosen = [row for row in chosen if row.programs[0] != jar]
     return chosen or sys.exit("gate: error: no row is chosen")
 
 
@@ -98,6 +104,7 @@ class Report:
         self.intended, self.open = read_entries(INTENDED), read_entries(OPEN)
         self.repaired: set[tuple[str, str]] = set()
         self.rows: Counter[str] = Counter()
+        self.costs: defaultdict[tuple[str, str], list[tuple[Cost, Cost]]] = defaultdict(list)  # by command and release
 
     def say(self, kind: str, line: str, remarks: Sequence[str]) -> None:
         if remarks:
@@ -107,7 +114,7 @@ class Report:
     def check_lists(self, table: Table) -> None:
         shipped = {row.line: shipped_losses(row, answers) for row, answers in table.items()}
         for entry in self.intended:
-            if entry.line not in shipped:
+            if entry.line not in shipped and not entry.line.startswith(MEAN_COST):
                 self.say("error", entry.line, [f"{INTENDED.name} names this row, but the table does not"])
         for entry in self.open:
             if entry.loss not in shipped.get(entry.line, ()):
@@ -135,12 +142,30 @@ class Report:
         self.say("open", row.line, judgement.still_open)
         self.say("repaired", row.line, judgement.repaired)
         self.repaired |= {(row.line, loss) for loss in judgement.repaired}
+        for release, old in list(released.items())[-1:]:
+            if old.cost and answer.cost and old.end in RESULTS:
+                self.costs[row.command, release].append((old.cost, answer.cost))
+
+    def judge_means(self) -> None:
+        """Compares the rows of each command with the last release that has answered them."""
+        for (command, release), pairs in sorted(self.costs.items()):
+            if len(pairs) < ROWS_OF_MEAN:
+                continue
+            growth = mean_growth(pairs)
+            listed = [float(factor[1]) for entry in self.intended if entry.line == MEAN_COST + command
+                      if (factor := re.fullmatch(rf"(\d+\.\d+) times that of {release}", entry.loss))]
+            figure = f"{growth:.2f} times that of {release}"
+            if growth >= MEAN_FACTOR * max(listed, default=1):
+                self.say("error", MEAN_COST + command, [f"{figure} ({len(pairs)} rows)"])
+            else:
+                print(f"gate: {MEAN_COST}{command}: {figure} ({len(pairs)} rows)")
 
     def drop_repaired(self) -> None:
         write_entries(OPEN, [entry for entry in self.open if (entry.line, entry.loss) not in self.repaired])
         self.repaired.clear()
 
     def conclude(self) -> int:
+        self.judge_means()
         print(f"gate: {self.rows['all']} rows; {self.rows['error']} fail, {self.rows['open']} have an open regression, "
               f"and {self.rows['review']} are for review")
         if self.repaired:
@@ -188,7 +213,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as scratch:
         trees = {inputs: tree_of(inputs, Path(scratch)) for inputs in {commit, *(row.inputs for row in table)}}
         table |= {Row(line, commit): {} for line in set(lines_of(trees[commit])) - {row.line for row in table}}
-        runner = Runner(binary.resolve(), trees)
+        runner = Runner(binary.resolve(), trees, Meter(Path(scratch)))
         if not options.record:
             return judge_binary(table, runner, options)
         record(table, commit, runner, options)

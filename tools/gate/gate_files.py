@@ -2,9 +2,10 @@
 """Reads and writes the files of proofs-tests/gate: the table of answers, and the two lists of exceptions."""
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
+from gate_costs import Cost
 from gate_rows import Row
 from gate_rules import Answer
 
@@ -12,6 +13,7 @@ Table = dict[Row, dict[str, Answer]]
 HEADING = """\
 # ./dev gate --record writes this file. A row is the commit of its programs and a command line. Each answer below it has the
 # releases that gave it, the exit code and the facts. @N is the least --max-work that gave a fact, if that is not the row's.
+# The last line has the cost of each release, as work+JVM starts.
 """
 
 
@@ -27,6 +29,11 @@ def read_table(file: Path) -> Table:
         if head := re.fullmatch(r"(\w+)\t(\w+ .+ --max-work \d+)", line):
             row = Row(head[2], head[1])
             table[row] = {}
+        elif row and line.startswith("\tcost\t"):
+            for part in line.split("\t")[2:]:
+                if not (cost := re.fullmatch(r"(\w+) (\d+)\+(\d+)", part)) or cost[1] not in table[row]:
+                    raise FormatError(file, number, "a release that has answered, and its cost")
+                table[row][cost[1]] = replace(table[row][cost[1]], cost=Cost(int(cost[2]), int(cost[3])))
         elif row and re.fullmatch(r"(\t[^\t@]+){2}(\t[^\t@]+( @\d+)?)*", line):
             releases, end, *facts = line[1:].split("\t")
             parts = (fact.partition(" @") for fact in facts)
@@ -44,6 +51,8 @@ def lines_of_row(row: Row, answers: dict[str, Answer]) -> Iterator[str]:
         releases.setdefault("\t".join([answer.end, *facts]), []).append(release)
     yield f"{row.inputs}\t{row.line}\n"
     yield from (f"\t{' '.join(names)}\t{answer}\n" for answer, names in releases.items())
+    if costs := [f"\t{release} {answer.cost}" for release, answer in answers.items() if answer.cost]:
+        yield f"\tcost{''.join(costs)}\n"
 
 
 def write_table(file: Path, table: Table) -> None:

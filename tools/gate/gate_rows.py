@@ -9,6 +9,9 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from itertools import combinations
 from pathlib import Path
+from zipfile import ZipFile
+
+from gate_programs import generated_in
 
 # A folder of Java classes, and the percentage of them that get rows. A Java row costs as much as 20 of Javalite.
 JAVA_CORPORA = {
@@ -16,10 +19,24 @@ JAVA_CORPORA = {
     "proofs-tests/java/prover/faulty": 10, "proofs-tests/java/loops": 20, "proofs-tests/java/kinds": 7,
     "proofs-tests/java/tasks": 7, "proofs-tests/java/collection": 3, "proofs-tests/java/scan/cases": 10,
 }
+# The percentage of the other Java classes that get a plain `check`. Each folder of TESTS has at least one.
+TESTS, PLAIN_SHARE = "proofs-tests/java", 6
+# Packages in Debian 12's jars: how many of their small classes get a plain `check`, and the one that gets `scan`.
+JARS = "/usr/share/java/"
+SAMPLED_JARS = {
+    "commons-lang3-3.12.0.jar": ("org.apache.commons.lang3",
+                                 "builder compare math mutable text text.translate tuple", 8, "mutable"),
+}
+SMALL_CLASS = range(1_000, 5_000)  # in bytes
+# heapsum runs the code that it checks, so no row has a class that mentions the network, processes, files or reflection.
+HAS_EFFECTS = re.compile(rb"java[./]net|Socket|Process|Runtime\b|java[./]n?io[./][fF]ile|lang[./]reflect")
+GATED = ["examples/java/artemis", "examples/shelf/new", "proofs-tests/java/scan/raised"]
+SEEDED_TESTS = "--output seeded"  # the gate runs the tests in this folder on faulty versions of the class
 JAVALITE_CORPORA = ["examples", "proofs-tests/bench"]
 PROJECTS = ["examples/java/artemis", "examples/versions/new", "examples/shelf/new", "proofs-tests/java/scan/raised"]
 VERSIONS = ["examples/versions", "examples/shelf", "proofs-tests/java/equivalence/cases"]
 JAVALITE_WORK, JAVA_WORK, SMALL_WORK = 125_000, 500_000, 20_000
+CLASS_WORK, PROJECT_WORK = 2_000_000, 5_000_000
 
 # An axis is a list of alternatives, of which a row has at most one.
 LARGE = ["--k 30", "--unwind 40", "--max-array-length 30"]
@@ -144,7 +161,46 @@ def java_files(tree: Path) -> Iterator[Path]:
         yield from (tree / name for name in files if number_of(name) % 100 < share)
 
 
+def corpus_lines(tree: Path) -> Iterator[str]:
+    """Leaves out the classes with a package, which need their neighbours."""
+    for folder in (folder for folder in (tree / TESTS).glob("*") if folder.is_dir()):
+        names = [str(file.relative_to(tree)) for file in folder.rglob("*.java")
+                 if not re.search(rb"^package ", file.read_bytes(), re.MULTILINE) and not HAS_EFFECTS.search(file.read_bytes())]
+        chosen = {name for name in names if number_of(f"plain {name}") % 100 < PLAIN_SHARE}
+        yield from (line_of("check", name) for name in chosen or drawn(names, 1, "plain"))
+
+
+def jar_lines() -> Iterator[str]:
+    for name, (root, packages, count, scanned) in SAMPLED_JARS.items():
+        if not Path(jar := JARS + name).exists():
+            continue
+        pattern = rf"{root}/({'|'.join(packages.split())})/\w+\.class"
+        with ZipFile(jar) as archive:
+            classes = [member.filename.removesuffix(".class").replace("/", ".") for member in archive.infolist()
+                       if re.fullmatch(pattern, member.filename) and member.file_size in SMALL_CLASS
+                       and not HAS_EFFECTS.search(archive.read(member))]
+        yield from (line_of("check", jar, [f"--include {one}"]) for one in drawn(classes, count, ""))
+        yield line_of("scan", jar, [f"--include {root}.{scanned}.*", f"--max-work {PROJECT_WORK}"])
+
+
+def workflow_lines(tree: Path) -> Iterator[str]:
+    """Yields what a user's CI runs. The gate first writes a row's baseline, with the same binary and options."""
+    for folder in (folder for folder in GATED if (tree / folder).exists()):
+        yield line_of("check", folder, ["--fail-on bug", "--accept k,unwind,arrays,calls"])
+        for command in ("check", "scan"):
+            yield line_of(command, folder, ["--baseline baseline.json"])
+    for old in generated_in("refactorings/old"):
+        yield line_of("equiv", f"{old} {old.replace('/old/', '/new/')}", ["--accept k,unwind,arrays,calls", "--max-work 200000"])
+    for name in generated_in("states"):
+        yield line_of("testgen", name, [SEEDED_TESTS])
+
+
 def lines_of(tree: Path) -> Iterator[str]:
+    yield from corpus_lines(tree)
+    yield from jar_lines()
+    yield from workflow_lines(tree)
+    for name in generated_in("holders") + generated_in("loops"):
+        yield line_of("check", name, [f"--max-work {CLASS_WORK}"])
     for folder in JAVALITE_CORPORA:
         for file in (tree / folder).rglob("*.javalite"):
             yield from javalite_lines(str(file.relative_to(tree)), file.read_text())

@@ -3,17 +3,20 @@
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 
+from gate_costs import ROW_FACTOR, Cost
 from gate_facts import BOUNDED
 from gate_rows import Row
 
 WORK_FACTOR = 5
 RESULTS, REFUSALS = ("0", "5", "10"), ("1", "2")
+TRIPLED = "the cost has tripled"
 
 
 @dataclass(frozen=True)
 class Answer:
     end: str  # the exit code, or what happened in its place
     facts: Mapping[str, int]  # each with the least --max-work at which it was seen
+    cost: Cost | None = None  # of the run with the row's limit
 
     def work_for(self, fact: str) -> int | None:
         """A proof for all inputs is also one within bounds."""
@@ -35,12 +38,20 @@ def is_end_worse(row: Row, old: str, new: str) -> bool:
     return old in ("0", "10") and new != old and (row.command, new) != ("scan", "10")
 
 
+def has_tripled(old: Answer, new: Answer) -> bool:
+    """A release that refused the row, or gave up on a part that is now decided, has done less."""
+    is_same_job = old.end in RESULTS and all(old.work_for(fact) is not None for fact in new.facts)
+    return is_same_job and old.cost is not None and new.cost is not None and new.cost.total >= ROW_FACTOR * old.cost.total
+
+
 def losses_against(row: Row, old: Answer, new: Answer) -> Iterator[tuple[str, str]]:
     if old.end in RESULTS and new.end in REFUSALS:
         yield "refused", f"exit code {old.end}, now {new.end}"
         return
     if is_end_worse(row, old.end, new.end):
         yield f"exit code {old.end}, now {new.end}", ""
+    if has_tripled(old, new):
+        yield TRIPLED, f"{old.cost}, now {new.cost}"
     for fact, before in old.facts.items():
         now = new.work_for(fact)
         if now is None and (count := new.count_named_as(fact)):
@@ -79,9 +90,12 @@ class Judgement:
 
 
 def judged(found: Mapping[str, str], intended: Collection[str], known: Collection[str]) -> Judgement:
-    """Sorts the losses of a row by its entries in the two lists. If an intended change is gone, the old result is back."""
+    """Sorts the losses of a row by its entries in the two lists. If an intended change is gone, the old result is back.
+
+    A cost that is lower again needs no attention.
+    """
     failures = [f"{loss} ({details})" for loss, details in found.items() if loss not in intended and loss not in known]
-    failures += [f"an intended change is gone: {loss}" for loss in intended if loss not in found]
+    failures += [f"an intended change is gone: {loss}" for loss in intended if loss not in found and loss != TRIPLED]
     return Judgement(failures, [loss for loss in known if loss in found], [loss for loss in known if loss not in found])
 
 

@@ -2,6 +2,7 @@
 """Runs a binary on a row, in a folder that has only the row's programs."""
 import json
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -9,51 +10,72 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from gate_costs import Meter, cost_in
 from gate_facts import JSON_READERS, facts_of, location
-from gate_rows import JAVA_WORK, Row
+from gate_faults import caught_faults
+from gate_programs import generated
+from gate_rows import JARS, JAVA_WORK, SEEDED_TESTS, Row
 from gate_rules import RESULTS, WORK_FACTOR, Answer, is_count, is_unfinished
 
 # No release prints its counted work, so these limits measure it. Two steps are a factor of five.
 LADDER = (2_000, 5_000, 10_000, 25_000, 50_000)
 HANG_SECONDS = 300
 WITH_JOBS = ("check", "view", "scan", "equiv", "testgen", "diff", "compare")
-REPORT = "answer.json"
+REPORT, COUNTS = "answer.json", "counts"
 
 
 @dataclass(frozen=True)
 class Runner:
     binary: Path
     trees: Mapping[str, Path]  # the inputs of each commit
+    meter: Meter
 
-    def execute(self, row: Row, words: Sequence[str]) -> tuple[str, str]:
-        """Returns how the run ended, and its JSON report or else its text."""
+    def provide(self, row: Row, folder: Path) -> None:
+        for name in (name for name in row.programs if not name.startswith(JARS)):
+            source, copy = self.trees[row.inputs] / name, folder / name
+            copy.parent.mkdir(parents=True, exist_ok=True)
+            if name in generated():
+                copy.write_text(generated()[name])
+            elif source.is_dir():
+                shutil.copytree(source, copy)
+            else:
+                shutil.copy(source, copy)
+
+    def execute(self, folder: Path, words: Sequence[str]) -> tuple[str, str]:
+        """Returns how the run ended, and its JSON report or else its text. It leaves its counts in the folder."""
         has_json = words[0] in JSON_READERS
         more = ["-j", "1"] * (words[0] in WITH_JOBS) + ["--report", f"json={REPORT}"] * has_json
         defaults = {name: value for name, value in os.environ.items() if not name.startswith("HEAPSUM_")}
-        with tempfile.TemporaryDirectory() as scratch:
-            for name in row.programs:
-                source, copy = self.trees[row.inputs] / name, Path(scratch, name)
-                copy.parent.mkdir(parents=True, exist_ok=True)
-                if source.is_dir():
-                    shutil.copytree(source, copy)
-                else:
-                    shutil.copy(source, copy)
-            try:
-                done = subprocess.run([self.binary, *words, *more], cwd=scratch, env=defaults, stdin=subprocess.DEVNULL,
-                                      capture_output=True, errors="replace", timeout=HANG_SECONDS)
-            except subprocess.TimeoutExpired:
-                return "hang", ""
-            report = Path(scratch, REPORT)
-            # A finding gives exit code 10 even after a crash.
-            end = "6" if "internal error" in done.stderr or "crashed with" in done.stderr else str(done.returncode)
-            return end, report.read_text() if report.exists() else done.stdout
+        environment = defaults | self.meter.environment(folder / COUNTS)
+        report = folder / REPORT
+        report.unlink(missing_ok=True)
+        try:
+            done = subprocess.run([self.binary, *words, *more], cwd=folder, env=environment,
+                                  stdin=subprocess.DEVNULL, capture_output=True, errors="replace", timeout=HANG_SECONDS)
+        except subprocess.TimeoutExpired:
+            return "hang", ""
+        # A finding gives exit code 10 even after a crash.
+        end = "6" if "internal error" in done.stderr or "crashed with" in done.stderr else str(done.returncode)
+        return end, report.read_text() if report.exists() else done.stdout
 
     def at_limit(self, row: Row, limit: int) -> Answer:
-        end, output = self.execute(row, [*row.line.split()[:-1], str(limit)])
-        try:
-            return Answer(end, dict.fromkeys(facts_of(row.command, int(end), output) if end in RESULTS else (), limit))
-        except (ValueError, KeyError):
-            return Answer("unreadable report", {})
+        words = [*row.line.split()[:-1], str(limit)]
+        with tempfile.TemporaryDirectory() as scratch:
+            folder = Path(scratch)
+            self.provide(row, folder)
+            if "--baseline" in words:
+                self.execute(folder, [word.replace("--baseline", "--write-baseline") for word in words])
+            end, output = self.execute(folder, words)
+            try:
+                facts = facts_of(row.command, int(end), output) if end in RESULTS else set()
+            except (ValueError, KeyError):
+                return Answer("unreadable report", {})
+            try:
+                if SEEDED_TESTS in row.line and end in RESULTS:
+                    facts |= caught_faults(folder / row.programs[0], folder / SEEDED_TESTS.split()[1])
+            except ValueError:
+                return Answer("failing tests", {})
+            return Answer(end, dict.fromkeys(facts, limit), cost_in(folder / COUNTS))
 
     def answer(self, row: Row, released: Collection[Answer]) -> Answer:
         whole = self.at_limit(row, row.limit)
@@ -68,12 +90,16 @@ class Runner:
         if is_unfinished(row, released, whole):
             higher = self.at_limit(row, WORK_FACTOR * row.limit)
             facts = {fact: work for fact, work in higher.facts.items() if is_count(fact)} | facts
-        return Answer(whole.end, facts)
+        return Answer(whole.end, facts, whole.cost)
 
     def failures_on_jvm(self, row: Row) -> dict[str, str] | None:
         """Runs seeded calls without the row's bounds. Returns each verdict that they contradict, or None if they did not run."""
         command = ["equiv"] if row.command == "equiv" else ["scan", "--search", "concrete", "--show", "all"]
-        end, output = self.execute(row, [*command, *row.programs, "--max-work", str(WORK_FACTOR * JAVA_WORK)])
+        selection = re.findall(r"--include \S+", row.line)
+        with tempfile.TemporaryDirectory() as scratch:
+            self.provide(row, Path(scratch))
+            words = [*command, *row.programs, *" ".join(selection).split(), "--max-work", str(WORK_FACTOR * JAVA_WORK)]
+            end, output = self.execute(Path(scratch), words)
         if end not in RESULTS or (row.command, end) == ("check", "5"):
             return None
         report = json.loads(output)

@@ -1,0 +1,197 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Generates Java programs that resemble users' code, as the products of a few axes.
+
+The stored answers are those to these very texts. So add a value to an axis, and never edit one: a test has their digest.
+"""
+from collections.abc import Iterator
+from functools import cache
+from itertools import product
+from string import Template
+
+FOLDER = "generated"
+IMPORTS = "import java.util.*;\n\n"
+
+# A holder keeps a collection between calls. Each has its head, its members, and the expression that reads the collection.
+FIELD = """  private $type held = new $usual<>();
+  private final Map<Integer, Integer> table = new HashMap<>();
+
+  public void store(int a, int b) { table.put(a, b); held = $stored; }
+"""
+HOLDERS = {
+    "Class": ("class $name", FIELD, "held"),
+    "Enum": ("enum $name", "  INSTANCE;\n\n" + FIELD, "held"),
+    "Singleton": ("final class $name",
+                  "  public static final $name INSTANCE = new $name();\n" + FIELD + "\n  private $name() {}\n", "held"),
+    "Record": ("record $name($type held)", """  public static $name of(int a, int b) {
+    Map<Integer, Integer> table = new HashMap<>();
+    table.put(a, b);
+    return new $name($stored);
+  }
+""", "held"),
+    "Subclass": ("class $name extends HashMap<String, $type>", """  private final Map<Integer, Integer> table = new HashMap<>();
+
+  public void store(int a, int b) { table.put(a, b); put("key", $stored); }
+""", 'get("key")'),
+}
+STORED = {
+    "ArrayList": ("List", "new ArrayList<>(List.of(a, b))"),
+    "ListOf": ("List", "List.of(a, b)"),
+    "AsList": ("List", "Arrays.asList(a, b)"),
+    "Unmodifiable": ("List", "Collections.unmodifiableList(new ArrayList<>(table.values()))"),
+    "SubList": ("List", "List.of(a, b).subList(0, 1)"),
+    "Copies": ("List", "Collections.nCopies(2, a)"),
+    "SetOf": ("Set", "Set.of(a)"),
+    "KeySet": ("Set", "table.keySet()"),
+}
+READERS = """
+  public static int half(int n) { return n / 2; }
+
+  public $type all() { return $held; }
+
+  public boolean isUnused() { $type all = $held; return all == null || all.isEmpty(); }
+
+  public boolean has(int a) { $type all = $held; return all != null && all.contains(a); }
+
+  public int present() {
+    $type all = $held;
+    int n = 0;
+    if (all != null) for (Integer one : all) if (one != null) n++;
+    return n;
+  }
+
+  public void append(int a) { $type all = $held; if (all != null) all.add(a); }
+"""
+
+# A loop visits a sequence. Each has its type, its length, and the tests of its element at the index i.
+SEQUENCES = {
+    "Text": ("String", "all.length()", {"Blank": "all.charAt(i) == ' '", "Digit": "Character.isDigit(all.charAt(i))",
+                                        "Word": "Character.isLetterOrDigit(all.charAt(i))"}),
+    "Array": ("int[]", "all.length", {"Even": "all[i] % 2 == 0"}),
+    "List": ("List<String>", "all.size()", {"Empty": '"".equals(all.get(i))'}),
+}
+LOOPS = """public class $name {
+  public static int count($type all) {
+    int n = 0;
+    for (int i = 0; all != null && i < $length; i++) if ($test) n++;
+    return n;
+  }
+
+  public static int find($type all) {
+    if (all == null) return -1;
+    for (int i = 0; i < $length; i++) if ($test) return i;
+    return -1;
+  }
+
+  public static int longestRun($type all) {
+    int run = 0, longest = 0;
+    for (int i = 0; all != null && i < $length; i++) {
+      run = $test ? run + 1 : 0;
+      if (run > longest) longest = run;
+    }
+    return longest;
+  }
+}
+"""
+
+# A method builds a result. Each has its type, its start, and the statement that adds the value v in the iteration i.
+RESULTS = {
+    "Sum": ("long", "$size", "all += v;"),
+    "Ints": ("int[]", "new int[$size]", "all[i] = v;"),
+    "Names": ("String[]", "new String[$size]", 'all[i] = v > 0 ? "yes" : "no";'),
+    "List": ("List<Integer>", "new LinkedList<>(List.of($size))", "all.add(v);"),
+}
+SIZES = {"Small": "n", "Large": "n * 1024"}
+BUILDER = """public class $name {
+  public static $type build(int n) {
+    $type all = $start;
+    $loop
+    return all;
+  }
+$more}
+"""
+OLD_LOOP = "for (int i = 0; i < n; i++) { int v = i * 2; $add }"
+REFACTORINGS = {
+    "While": ("int i = 0;\n    while (n > i) { int v = i + i; $add i++; }", ""),
+    "Extracted": ("for (int i = 0; i < n; i++) { int v = twice(i); $add }",
+                  "\n  private static int twice(int i) { return i << 1; }\n"),
+}
+
+# A class keeps its items in a container. Each has its type, its start, and how it adds and finds the item i.
+CONTAINERS = {
+    "List": ("List<Item>", "new ArrayList<>()", "items.add(new Item(i))", "items.get(i)"),
+    "Array": ("Item[]", "new Item[$count]", "items[i] = new Item(i)", "items[i]"),
+    "Map": ("Map<Integer, Item>", "new TreeMap<>()", "items.put(i, new Item(i))", "items.get(i)"),
+}
+COUNTS = {"Few": 3, "Many": 24}
+STATE = """public class $name {
+  public static final class Item {
+    public final int id;
+    public int level, uses;
+    public boolean isOpen;
+
+    Item(int id) { this.id = id; }
+
+    @Override public String toString() { return (isOpen ? "+" : "") + level; }
+  }
+
+  private final $type items = $start;
+
+  public $name() {
+    for (int i = 0; i < $count; i++) $add;
+  }
+
+  public $type items() { return items; }
+
+  private Item at(int i) { return $find; }
+
+  public void raiseFirst() { at(0).level = 5; }
+
+  public void raiseLast() { at($last).level = 7; }
+
+  public void open(boolean isEarly) { at(isEarly ? 1 : $last).isOpen = true; }
+}
+"""
+
+
+def filled(text: str, **values: object) -> str:
+    """A value may have placeholders itself."""
+    while "$" in text:
+        text = Template(text).substitute(values)
+    return IMPORTS + text
+
+
+def holders() -> Iterator[tuple[str, str]]:
+    for (holder, (head, members, held)), (kind, (interface, stored)) in product(HOLDERS.items(), STORED.items()):
+        name = f"{kind}In{holder}"
+        yield f"holders/{name}", filled(f"public {head} {{\n{members}{READERS}}}\n", name=name, type=f"{interface}<Integer>",
+                                        held=held, stored=stored, usual="ArrayList" if interface == "List" else "HashSet")
+
+
+def loops() -> Iterator[tuple[str, str]]:
+    for sequence, (of, length, tests) in SEQUENCES.items():
+        for kind, test in tests.items():
+            yield f"loops/{kind}{sequence}", filled(LOOPS, name=kind + sequence, type=of, length=length, test=test)
+
+
+def refactorings() -> Iterator[tuple[str, str]]:
+    for (result, (of, start, add)), (scale, size), (change, new) in product(RESULTS.items(), SIZES.items(), REFACTORINGS.items()):
+        name = scale + result + change
+        for version, (loop, more) in {"old": (OLD_LOOP, ""), "new": new}.items():
+            text = filled(BUILDER, name=name, type=of, start=start, size=size, add=add, loop=loop, more=more)
+            yield f"refactorings/{version}/{name}", text
+
+
+def states() -> Iterator[tuple[str, str]]:
+    for (container, (of, start, add, find)), (amount, count) in product(CONTAINERS.items(), COUNTS.items()):
+        name = f"{amount}In{container}"
+        yield f"states/{name}", filled(STATE, name=name, type=of, start=start, add=add, find=find, count=count, last=count - 1)
+
+
+@cache
+def generated() -> dict[str, str]:
+    """Returns each source by its path in a row."""
+    return {f"{FOLDER}/{name}.java": text for family in (holders, loops, refactorings, states) for name, text in family()}
+
+
+def generated_in(family: str) -> list[str]:
+    return [name for name in generated() if name.startswith(f"{FOLDER}/{family}/")]
