@@ -46,6 +46,16 @@ TEST(LateReads, AnAliasThatALaterTestOfOtherFieldsDecidesIsStated) {
       << run.out;
 }
 
+TEST(LateEquations, LeaveNoLineThatSaysTrue) {
+  for (const std::string tests :
+       {"(assume ((a $ next) != null)) (assume ((b $ next) != null))",
+        "(assume ((a $ next) != (a $ prev))) (assume ((b $ next) != (b $ prev)))"}) {
+    const ToolRun run = run_of(tests + " (assume (a = b))");
+    EXPECT_TRUE(says(run, "returned 0")) << run.out;
+    EXPECT_FALSE(says(run, " true\n")) << run.out;
+  }
+}
+
 TEST(LateReads, AnAliasThatOnlyKForcesIsNotStatedAsATest) {
   const ToolRun run =
       heapsum({"run", "examples/lists/reverse.javalite", "--k", "2", "--path", "4"});

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Long paths and simple sums end within little counted work. The counts of paths are those of lazy initialization's flows.
+#include <algorithm>
 #include <filesystem>
 
 #include <gtest/gtest.h>
@@ -61,6 +62,8 @@ TEST(Cliffs, AWalkAroundACycleStatesItsAliasAndThenSweepsNoCases) {
   EXPECT_EQ(many["paths"], run("100", "2")["paths"]);
   // Without the alias, the printed tests would also hold of a longer input that takes another path.
   EXPECT_TRUE(says(heapsum({"run", tree, "--k", "1", "--unwind", "100"}), ".left = this.root\n"));
+  for (const auto& path : many["paths"])
+    EXPECT_EQ(std::ranges::count(path["condition"], "true"), 0) << path["condition"];
 }
 
 TEST(Cliffs, ARunningDifferenceNeedsNoZ3AtTheBound) {

@@ -62,6 +62,8 @@ ShownTests::Test ShownTests::carried(const NameTable& from, const Test& fact) {
     test.formula = std::get<Formula>(names_.carried(from, *id));
   }
   if (fact.formula.negated()) test.formula = !test.formula;
+  // An equation may have made two facts the same one.
+  test.formula = std::get<Formula>(names_.simplest(test.formula));
   return test;
 }
 
