@@ -49,7 +49,7 @@ std::optional<std::string> violation(const syntax::Program& program,
   const auto small = compared(program, bounds, tally);
   if (!small) return std::nullopt;
   semantics::Bounds deeper = bounds, longer = bounds;
-  ++deeper.k;
+  if (deeper.k != semantics::kUnbounded) ++deeper.k;
   ++longer.unwind;
   for (const semantics::Bounds& larger : {deeper, longer}) {
     for (const auto policy : {semantics::PolicyName::lazy, semantics::PolicyName::summary}) {

@@ -21,7 +21,7 @@ namespace {
 using semantics::Config;
 using semantics::PolicyName;
 
-constexpr std::size_t kMostStates = 1000;
+constexpr std::size_t kMostStates = 2000;
 constexpr std::size_t kMostFormulas = 5000;  // heaps beyond this take minutes to ask about
 
 /// Looks at a state; says what is wrong.

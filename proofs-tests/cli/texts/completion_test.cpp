@@ -53,8 +53,9 @@ TEST(BashCompletion, OffersTheWordsThatAnOptionTakes) {
             (Words{"concrete", "lazy", "lazier", "lazier#", "summary"}));
   EXPECT_EQ(offered({"check", "--report", "s"}), Words{"sarif"});
   EXPECT_EQ(offered({"run", "--paths", "f"}), Words{"first"});
-  EXPECT_EQ(offered({"check", "--k", ""}), Words{"auto"});
-  EXPECT_EQ(offered({"run", "--k", ""}), Words{});
+  EXPECT_EQ(offered({"check", "--k", ""}), (Words{"none", "auto"}));
+  EXPECT_EQ(offered({"run", "--k", ""}), Words{"none"});
+  EXPECT_EQ(offered({"run", "--unwind", ""}), Words{});
   EXPECT_EQ(offered({"completion", "f"}), Words{"fish"});
   EXPECT_EQ(offered({"man", "sa"}), Words{"sample"});
 }

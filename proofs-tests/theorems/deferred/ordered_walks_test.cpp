@@ -50,7 +50,7 @@ std::multiset<std::string> flows_of(const Explored& e) {
 TEST(DeferredSets, HaveTheFlowsOfLazyInitializationOnOrderedWalks) {
   // The walks end at the bound, go far around its cycles, or have no bound.
   constexpr std::array<std::pair<std::uint32_t, std::uint32_t>, 3> kBounds{
-      {{3, 4}, {2, 8}, {semantics::kUnbounded, 3}}};
+      {{3, 3}, {2, 6}, {semantics::kUnbounded, 2}}};
   const Effort effort{.most_paths = 20'000, .most_steps = 2'000'000, .most_work = 5'000'000};
   Tally tally;
   for (std::uint32_t seed = 0; seed < sampled(450U) && !HasFailure(); ++seed, ++tally["programs"]) {

@@ -68,6 +68,7 @@ constexpr auto kShortMeanings = std::to_array<ShortMeaning>({
     {"--repeat", "Measure each row N times"},
     {"--report", "Write a report; =FILE keeps the text"},
     {"--right", "Choose the policy that forks later"},
+    {"--sample", "Compare only N sampled paths", "diff"},
     {"--scope", "Allow at most N input objects of class C"},
     {"--seed", "Seed the random choices"},
     {"--show", "List findings with these labels"},
