@@ -3,6 +3,8 @@
 // The example of a path is an input that takes it.
 #include <sstream>
 
+#include <fmt/format.h>
+
 #include <heapsum/explore/witness.hpp>
 #include <heapsum/report/writers.hpp>
 #include <heapsum/semantics/expansion.hpp>
@@ -37,7 +39,8 @@ void check_orders(Exploration& summary, const std::vector<Sample>&, Tally& tally
     const Formulas formulas = bits() % 4 == 0 ? Formulas::shortened : Formulas::brief;
     const std::string alone = text_of(printer().finding(summary.paths[i], formulas));
     const std::string later = text_of(shared.finding(summary.paths[i], formulas));
-    if (alone != later) throw std::runtime_error("alone:" + alone + "after other paths:" + later);
+    if (alone != later)
+      throw std::runtime_error(fmt::format("alone:{}after other paths:{}", alone, later));
     ++tally["paths"];
   }
 }

@@ -45,6 +45,7 @@ class SourceCompiler {
     if (named_.empty()) return named_;
     const std::string others = joined_path({joined_path(layout_.class_roots), wanted_.class_path});
     std::vector<std::string> files;
+    files.reserve(given_.size());
     for (const auto& [read, given] : given_) files.push_back(read);
     // javac finds further sources in the class path.
     const std::string class_path = joined_path({joined_path(layout_.source_roots), others});

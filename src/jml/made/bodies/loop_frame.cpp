@@ -43,6 +43,15 @@ bool is_pure_call(std::string_view name, const Types& types) {
          name.ends_with("Exception");
 }
 
+/// The name of the last method that `code` calls and that may assign, or an empty text.
+std::string last_impure_call(const Tokens& code, const Types& types) {
+  std::string name;
+  for (std::size_t i = 0; i + 1 < code.size(); ++i)
+    if (code[i].is_word() && code[i + 1].is("(") && !is_pure_call(code[i].text, types))
+      name = code[i].text;
+  return name;
+}
+
 bool has_value(const std::string& name, const Context& context) {
   // The text of the loop does not tell a ghost variable from Java's of the same name.
   if (context.types.is_renamed(name) ||
@@ -100,10 +109,8 @@ LoopFrame loop_frame(const Tokens& code, const Tokens& listed, Locals locals,
     }
     frame.why_not = unchecked_write(target);
   }
-  for (std::size_t i = 0; i + 1 < code.size(); ++i)
-    if (code[i].is_word() && code[i + 1].is("(") && !is_pure_call(code[i].text, context.types))
-      frame.why_not =
-          fmt::format("that the loop's call of {} writes within loop_writes", code[i].text);
+  if (const std::string call = last_impure_call(code, context.types); !call.empty())
+    frame.why_not = fmt::format("that the loop's call of {} writes within loop_writes", call);
   return frame;
 }
 
