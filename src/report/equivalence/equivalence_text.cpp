@@ -155,9 +155,9 @@ void write_text(const EquivFindings& findings, const EquivStyle& style, std::ost
     remarks.push_back(test.file + ": " + test.remark);
   if (!remarks.empty()) out << '\n';
   for (const std::string& remark : remarks) write_sentence("", remark, out);
-  const bool claims = std::ranges::any_of(findings.methods, [](const MethodEquivalence& m) {
-    return m.verdict <= EquivVerdict::within_bounds;
-  });
+  const auto is_claim = [](EquivVerdict verdict) { return verdict <= EquivVerdict::within_bounds; };
+  const bool claims = is_claim(findings.verdict) ||
+                      std::ranges::any_of(findings.methods, is_claim, &MethodEquivalence::verdict);
   if (claims && !findings.grounds.trusted.empty()) {
     out << "\nThe proofs trust these facts:\n";
     for (const TrustedFact& fact : findings.grounds.trusted)
