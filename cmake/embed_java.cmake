@@ -7,6 +7,12 @@ foreach(source IN LISTS java_sources)
   file(CONFIGURE OUTPUT generated/embedded/${source}.inc CONTENT "R\"heapsum_java(@java_text@)heapsum_java\"\n" @ONLY)
 endforeach()
 
+# The sources of the helper's fuzzer, as pairs of a file name and a text.
+list(FILTER java_sources INCLUDE REGEX "^jvm/helper/(fuzzing/|walks/|Branches)")
+list(TRANSFORM java_sources REPLACE "^(.*/([^/]*))$" "{\"\\2\",\n#include <embedded/\\1.inc>\n},\n")
+list(JOIN java_sources "" java_text)
+file(CONFIGURE OUTPUT generated/embedded/fuzzer_sources.inc CONTENT "@java_text@" @ONLY)
+
 # The models are one generated file, so that a change of one compiles no other C++.
 find_program(HEAPSUM_JAVAC javac HINTS $ENV{JAVA_HOME}/bin REQUIRED)
 file(GLOB_RECURSE model_files CONFIGURE_DEPENDS src/models/required/*.java src/models/faster/*.java src/models/abstract/*.java
@@ -19,6 +25,6 @@ add_custom_command(OUTPUT embedded_models.cpp
 target_sources(heapsum_models PRIVATE ${PROJECT_BINARY_DIR}/embedded_models.cpp)
 set_source_files_properties(${PROJECT_BINARY_DIR}/embedded_models.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 
-foreach(room jml jvm)
+foreach(room drivers jml jvm)
   target_include_directories(heapsum_${room} PRIVATE ${PROJECT_BINARY_DIR}/generated)
 endforeach()

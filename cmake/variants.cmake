@@ -7,7 +7,7 @@
 #
 # HEAPSUM_<variant>_OBJECTS lists a variant's object files, and HEAPSUM_<variant>_LINK its linker options. The linker takes
 # these objects in place of the release archives' members. Nothing is built until a test needs it.
-set(HEAPSUM_CORE base guard syntax semantics solver explore bisim counting prover)
+set(HEAPSUM_CORE base guard syntax semantics solver explore bisim counting prover analysis)
 set(HEAPSUM_SANITIZED_CORE base guard semantics solver explore syntax classfile jml cluster)
 set(HEAPSUM_CHECKS -UNDEBUG -D_GLIBCXX_ASSERTIONS)
 set(HEAPSUM_SANITIZERS -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)

@@ -94,6 +94,19 @@ for room, places in folders.items():
                 check_spelling(room, file, number, literal)
 
 
+# The clients of src/analysis read no lambda themselves, and those that support exit code 0 look for no write themselves.
+PROVING = ["apps/equiv/java/callers", "apps/equiv/java/initializer_reach", "closure/observers", "assumptions/inputs/pipelines",
+           "programs/contracts/obligations", "lower/initialisers/statements", "apps/check/grounds/audit",
+           "apps/equiv/ledger/audit", "closure/audit"]
+GUESSING = ["drivers/effects", "drivers/accessors", "drivers/sizes", "drivers/parameter_use", "drivers/array_shapes",
+            "programs/lengths", "programs/api", "calls/shared_state", "calls/branches", "apps/check/labels/argument_flow",
+            "assumptions/code/own_code"]
+for word, clients in (("bootstrap_methods", PROVING + GUESSING), ("putfield", PROVING)):
+    for client in clients:
+        if word in (root / f"src/{client}.cpp").read_text():
+            complaints.append(f"src/{client}.cpp: error: '{word}': ask heapsum/analysis/effects.hpp or calls.hpp")
+
+
 UNNAMED = re.compile(r"^namespace \{\n(.*?)^\}  // namespace$", re.M | re.S)
 TYPE = re.compile(r"^(?:struct|class|enum class|enum|union) (\w+)", re.M)
 ALIAS = re.compile(r"^using (\w+ =[^;]*);", re.M)

@@ -16,12 +16,13 @@ os.environ["PATH"] = f"{root}/build/release:{os.environ['PATH']}"
 
 def output(command):
     command = command.replace("./dev run ", "heapsum run ", 1).replace("./dev heapsum ", "heapsum ", 1)
+    command += "\n" if command.endswith("\nEOF") else ""
     done = subprocess.run(["/bin/bash", "-c", command + " 2>&1"], cwd=root, capture_output=True, text=True)
     return done.stdout
 
 
 def refreshed(block):
-    parts = re.split(r"^\$ (.*)\n", block[1], flags=re.M)
+    parts = re.split(r"^\$ (.*<<'EOF'\n(?:.*\n)*?EOF|.*)\n", block[1], flags=re.M)
     text = parts[0]
     for command, shown in zip(parts[1::2], parts[2::2]):
         own_work = command.startswith("./dev ") and not command.startswith(("./dev run ", "./dev heapsum "))

@@ -59,6 +59,8 @@ struct Request {
   bool with_listed_sets = false;
   /// As --k none: inputs of any depth, whose run stays within `unwind`. `k` must then be unset.
   bool with_any_depth = false;
+  /// check(): as --inputs built.
+  bool with_built_inputs = false;
 };
 
 /// What was asked cannot be answered.
@@ -121,7 +123,8 @@ struct Exploration {
   std::string json{};                  // all of it: docs/findings.schema.json
 };
 
-enum class Verdict : std::uint8_t { safe, violation, inconclusive };
+/// Only a request with built inputs gets the last one.
+enum class Verdict : std::uint8_t { safe, violation, inconclusive, safe_within_bounds };
 
 struct Defect {
   std::string kind{};       // "assertion failure", …
@@ -129,8 +132,9 @@ struct Defect {
   Place where{};
   std::string entry{}, call{};  // "C.m", "C.m(x) with x = null"
   std::vector<std::string> when{};
-  std::string input{};        // JSON that `heapsum run --heap` reads; empty: none was found
-  std::string unconfirmed{};  // why a replay did not show it; empty: it did
+  std::string input{};               // JSON that `heapsum run --heap` reads; empty: none was found
+  std::string unconfirmed{};         // why a replay did not show it; empty: it did
+  std::vector<std::string> calls{};  // in Java, that lead to it; empty: none are known
 };
 
 struct Method {

@@ -158,6 +158,8 @@ std::map<std::string, std::string> as_csv(const json& row) {
       {"file", kContains},
       {"entry", "List.both"},
       {"mode", row["mode"]},
+      {"column", row["column"]},
+      {"configuration", row["configuration"]},
       {"k", row["k"].dump()},
       {"unwind", row["unwind"].dump()},
       {"status", row["status"]},

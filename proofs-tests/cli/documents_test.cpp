@@ -5,6 +5,7 @@
 //   docs/library.md tells users to prepare it. The lines after `$ command` are its output, and `...` alone on a line stands for
 //   any number of lines. `./dev run` and `./dev heapsum` mean heapsum; other `./dev` commands build or install, and `./dev help`
 //   must name them. A command whose block shows no output must only end with 0. Commands write only into `build`.
+//   A command that ends in <<'EOF' goes on to the line EOF.
 //
 // Commands are in no other blocks: ./dev check sees to that.
 #include <algorithm>
@@ -35,6 +36,9 @@ std::vector<Command> commands_of(const std::filesystem::path& document) {
       console = !console && line == "```console";
     } else if (console && line.rfind("$ ", 0) == 0) {
       commands.push_back({line.substr(2), {}});
+      if (!line.ends_with("<<'EOF'")) continue;
+      commands.back().line += '\n';
+      while (line != "EOF" && std::getline(in, line)) commands.back().line += line + '\n';
     } else if (console && !commands.empty()) {
       commands.back().shown.push_back(line);
     }

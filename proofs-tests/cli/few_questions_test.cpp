@@ -15,6 +15,9 @@ int questions(const std::string& program, const std::vector<std::string>& more) 
 /// Of a list without an invariant nearly every object that a reference may be is alive: 631 paths with four questions each.
 TEST(Questions, DeadAliasesAreNotLookedForWhereAllLive) {
   EXPECT_LT(questions("examples/lists/contains.javalite", {"--k", "20", "--stats"}), 2500);
+  EXPECT_LT(questions("examples/lists/contains.javalite",
+                      {"--k", "20", "--stats", "--sets", "listed", "-j", "1"}),
+            2500);
 }
 
 /// The model in which every node is new leads to a model of each of the 42 paths.

@@ -60,8 +60,10 @@ TEST(Faults, TheOriginalsAreWithoutReport) {
   for (const Fault& f : kFaults) {
     const Json found = checked("examples/java/" + f.original, f.entry);
     EXPECT_EQ(found["verdict"], "inconclusive") << f.original;
+    const bool is_beyond_the_prover = f.original == "SearchTree" || f.original == "BinaryHeap";
     for (const std::string reason : found["methods"][0]["reasons"])
-      EXPECT_TRUE(reason.starts_with("--") || reason.starts_with("a proof ran out of work"))
+      EXPECT_TRUE(reason.starts_with("--") ||
+                  (is_beyond_the_prover && reason.starts_with("a proof ran out of work")))
           << f.original << ": " << reason;
   }
 }

@@ -134,7 +134,7 @@ class Runs(Project):
         said = self.mutants("--module --search 0", 1)
         for words in ("method: caught by a_test:A.Right", "harmless: SURVIVES", "1 of 2 caught; 1 without a switch"):
             self.assertIn(words, said)
-        self.assertIn("'other' is not one of core", self.mutants("--module other", 1))
+        self.assertIn("'other' is not one of core", self.mutants("--module core other", 1))
         self.assertIn("no work to do", self.shell("HEAPSUM_MUTANT=method build/release/a Right && ninja -C build/release"))
 
 

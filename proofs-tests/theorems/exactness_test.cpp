@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include <gtest/gtest.h>
+#include <heapsum/solver/chain.hpp>
 
 #include <heapsum/explore/witness.hpp>
 
@@ -89,6 +90,88 @@ TEST_P(Exactness, SummaryPathsAreTheFlowsAndLazyPathsHaveTheSameFlows) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Programs, Exactness, ::testing::ValuesIn(program_cases()));
+
+using Ends = std::vector<semantics::OutcomeKind>;
+
+void expect_ends(const syntax::Program& program, const semantics::Bounds& bounds,
+                 const Ends& expected) {
+  for (const PolicyName policy : {PolicyName::lazy, PolicyName::summary}) {
+    const Explored e = explored(program, policy, bounds);
+    Ends ends;
+    for (const semantics::Config& c : e.ended) ends.push_back(c.outcome().kind);
+    EXPECT_EQ(ends, expected);
+  }
+}
+
+TEST(OnePath, GhostFieldsOfAnInputStartEmpty) {
+  const syntax::Program program = loaded(R"(
+    (((class C ([int n :ghost] [C next :ghost])
+        ((bool m (assert (((this $ n) = 0) and ((this $ next) = null)))))))
+     (C m)))");
+  expect_ends(program, {.k = 1, .scope = {}}, {semantics::OutcomeKind::returned});
+}
+
+TEST(ListedSets, AGhostFieldStaysEmptyWhenItsObjectIsFoundOnAnotherWay) {
+  const syntax::Program program = loaded(R"(
+    (((class C ([C a] [C b] [C g :ghost])
+        ((bool m (var C x := (this $ a) in
+           (begin ((x $ a) $ g) (x $ g) (assert (((((this $ b) $ a) $ a) $ g) = null))))))))
+     (C m)))");
+  const Explored e = explored(program, kListed, {.k = 3, .scope = {}});
+  EXPECT_EQ(e.ended.size(), 6U);
+  for (const semantics::Config& c : e.ended)
+    EXPECT_NE(c.outcome().kind, semantics::OutcomeKind::assertion_failure);
+}
+
+TEST(ListedSets, ACastAndADispatchKeepOnlyTheObjectsThatFit) {
+  for (const std::string entry : {"cast-it", "call-it"}) {
+    const syntax::Program program = loaded(R"(
+      (((class A ([A next]) ((A self null)))
+        (class B extends A () ((A self this)))
+        (class C ([A a] [A b])
+          ((A any (var A p := (this $ a) in (begin (p $ next := (new A)) ((this $ b) $ next))))
+           (A cast-it (cast B (this @ any)))
+           (A call-it ((this @ any) @ self)))))
+       (C )" + entry + "))");
+    const Explored e = explored(program, kListed, {.k = 3, .scope = {}});
+    std::size_t inputs = 0, new_objects = 0;
+    for (const semantics::Config& c : e.ended) {
+      if (c.outcome().kind != semantics::OutcomeKind::returned) continue;
+      for (const auto& [guard, l] : std::get<semantics::Reference>(c.outcome().value).set())
+        if (l.is_object()) ++(l.is_input() ? inputs : new_objects);
+    }
+    EXPECT_GT(inputs, 0U) << entry;
+    EXPECT_EQ(new_objects, 0U) << entry;
+  }
+}
+
+TEST(OnePath, ACountedGotoLoopIsCutOnlyAfterItsIndependentIterations) {
+  const syntax::Program program = loaded(R"(
+    (((class C () ((bool m (var int i := 0 in (blocks
+        (head (if (i < 9) (begin (i := (i + 1)) (goto head)) else (goto done)))
+        (done true)))))))
+     (C m)))");
+  expect_ends(program, {.unwind = 2, .forced_rounds = 9, .scope = {}},
+              {semantics::OutcomeKind::returned});
+  expect_ends(program, {.unwind = 2, .forced_rounds = 8, .scope = {}},
+              {semantics::OutcomeKind::cut});
+}
+
+TEST(Following, StopsAtAForkAndARestartKeepsTheNumbersOfTheInput) {
+  const syntax::Program program = loaded(R"(
+    (((class C ([int n]) ((int m (if ((this $ n) < 5) (1 + 1) else (2 + 2)))))) (C m)))");
+  guard::Terms terms;
+  const auto chain = solver::make_chain(terms, {});
+  semantics::Machine machine(program, PolicyName::lazy, {.k = 1, .scope = {}}, terms, *chain);
+  semantics::Config first = machine.start().at(0);
+  std::vector<semantics::Config> forks;
+  while (forks.empty() && !first.ended()) machine.follow(first, forks, 1000);
+  ASSERT_EQ(forks.size(), 1U);
+  EXPECT_FALSE(first.ended());
+  semantics::Config again = machine.start_again(first);
+  while (!again.ended()) machine.follow(again, forks, 1000);
+  EXPECT_EQ(forks.size(), 1U) << "the path already decides the branch";
+}
 
 // The table of the program to agree on, and the design's other counts.
 TEST(Counts, ContainsHasThePathsThatAnIndependentEnumerationFound) {

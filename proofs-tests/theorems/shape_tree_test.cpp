@@ -59,11 +59,11 @@ Answers answers(const std::string& text, PolicyName policy, std::uint32_t nodes)
 
 /// The invariant's first candidate is invalid, so the tree begins at the first query.
 std::string owner(const std::string& entry, const std::string& invariant,
-                  const std::string& more_classes = "") {
+                  const std::string& more_classes = "", const std::string& more_methods = "") {
   return fmt::format(R"((((class Node ([Node next] [bool mark] [int key]) ()) {}
     (class Owner ([Node a] [Node b] [bool broken])
-      ((bool m (begin {} true)) (bool holds (if (this $ broken) false else {}))))) (Owner m)))",
-                     more_classes, entry, invariant);
+      ((bool m (begin {} true)) (bool holds (if (this $ broken) false else {})) {}))) (Owner m)))",
+                     more_classes, entry, invariant, more_methods);
 }
 
 std::string random_test(std::mt19937& random) {
@@ -92,6 +92,52 @@ TEST(ShapeTree, AnswersAsThePlainSearchDoes) {
       invariant = fmt::format("({} and {})", invariant, random_test(random));
     }
     const std::string text = owner(entry, invariant, "(class Leaf extends Node () ())");
+    const Answers found = answers(text, policies[i % 3], 1 + i % 2);
+    ASSERT_EQ(found.wrong, 0U) << i << text;
+    yes += found.yes;
+    no += found.no;
+  }
+  EXPECT_GT(yes, sampled(10'000U));
+  EXPECT_GT(no, sampled(10'000U));
+}
+
+/// Returns a method that walks along up to three nodes. It may count, write, fail, or leave its loop in several ways.
+std::string random_pass(std::mt19937& random, const std::string& name) {
+  const auto one_of = [&](const std::vector<std::string>& all) {
+    return all[random() % all.size()];
+  };
+  const std::string start = one_of({"a", "b"});
+  const std::string test =
+      one_of({"(n $ mark)", "((n $ next) = n)", "((n $ next) $ mark)", random_test(random)});
+  const std::string action =
+      one_of({"(goto no)", "(goto no)", "(goto yes)", "(goto end)", "true",
+              "(begin (hits := (hits + 1)) (goto on))", "(begin (n $ mark := false) (goto on))"});
+  const std::string end = one_of({"true", "(hits > 0)", "(i > 1)", random_test(random)});
+  return fmt::format(
+      R"((bool {} (var Node n := (this $ {}) in (var int i := 0 in (var int hits := 0 in (blocks
+    (head (if ((n = null) or (i = 3)) (goto end) else (goto body)))
+    (body (if {} {} else (goto on)))
+    (on (begin (n := (n $ next)) (i := (i + 1)) (goto head)))
+    (no false) (yes true) (end {})))))))",
+      name, start, test, action, end);
+}
+
+TEST(ShapeTree, LooksAheadOnlyWhereTheAnswersStayTheSame) {
+  const std::vector policies{PolicyName::lazy, PolicyName::lazier, PolicyName::lazier_sharp};
+  const std::vector<std::string> invariants{
+      "((this @ p) and (this @ q))", "((this @ p) or (this @ q))", "((this @ p) = (this @ q))",
+      "((not (this @ p)) and (this @ q))",
+      "(try ((this @ p) and (this @ q)) (catch Throwable t true))"};
+  std::mt19937 random(29);
+  std::uint64_t yes = 0, no = 0;
+  for (std::uint32_t i = 0; i < sampled(5000U); ++i) {
+    std::string entry, passes;
+    for (const char* name : {"p", "q"}) {
+      entry += fmt::format("(if {} 0 else 1)", random_test(random));
+      passes += random_pass(random, name);
+    }
+    const std::string text =
+        owner(entry, invariants[i % 5], "(class Leaf extends Node () ())", passes);
     const Answers found = answers(text, policies[i % 3], 1 + i % 2);
     ASSERT_EQ(found.wrong, 0U) << i << text;
     yes += found.yes;

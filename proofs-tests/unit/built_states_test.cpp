@@ -15,7 +15,8 @@ using Kind = report::Gap::Kind;
 
 /// Has one excused failure that the closed states do not have.
 verdict::Table closed(std::vector<report::Gap> gaps = {}) {
-  verdict::Table table{verdict::Searched{.gaps = std::move(gaps)}};
+  verdict::Table table;
+  table.add(verdict::Searched{.gaps = std::move(gaps)});
   verdict::Confirmed failure;
   failure.defect.label = report::Label::unreached_state;
   failure.defect.is_warning = failure.defect.is_outside_states = true;
@@ -31,16 +32,18 @@ TEST(ClosedStates, PassTheGateOnlyWithinBoundsAndLeaveTheVerdict) {
 
 TEST(ClosedStates, MustBeAcceptedMeetEveryRuleAndLackTheFailure) {
   std::vector all(3, closed());
-  all[0].built->is_accepted = false;
-  all[1].built->search.unmet = report::StateSearch::Rule::only_size_cuts;
-  all[2].confirmed[0].defect.is_outside_states = false;
+  all[0].add(verdict::Built{.are_arguments_excused = true});
+  verdict::Built unmet = *all[1].built();
+  unmet.search.unmet = report::StateSearch::Rule::only_size_cuts;
+  all[1].add(unmet);
+  all[2].defects()[0]->is_outside_states = false;
   for (const verdict::Table& table : all) EXPECT_EQ(table.gate(), Verdict::inconclusive);
 }
 
 TEST(ClosedStates, CoverAStoppedSearchUnlessFailuresOfArgumentsCount) {
   verdict::Table table = closed({{Kind::limit}, {Kind::stub}});
   EXPECT_EQ(table.gate(), Verdict::within_bounds);
-  table.built->are_arguments_excused = false;
+  table.add(verdict::Built{.is_accepted = true});
   EXPECT_EQ(table.gate(), Verdict::inconclusive);
 }
 

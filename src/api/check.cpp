@@ -21,7 +21,7 @@ Verdict verdict_of(report::Verdict verdict) {
   switch (verdict) {
     case report::Verdict::safe: return Verdict::safe;
     case report::Verdict::violation: return Verdict::violation;
-    case report::Verdict::within_bounds:  // nobody accepts anything here
+    case report::Verdict::within_bounds: return Verdict::safe_within_bounds;
     case report::Verdict::inconclusive: break;
   }
   return Verdict::inconclusive;
@@ -31,8 +31,9 @@ std::vector<Defect> defects_of(const std::vector<report::Defect>& found,
                                const std::string& program) {
   std::vector<Defect> all;
   for (const report::Defect& d : found) {
+    if (d.is_warning) continue;
     Defect defect;
-    defect.kind = word(d.kind);
+    defect.kind = d.is_endless_loop() ? title(d) : word(d.kind);
     defect.exception = d.exception;
     defect.where = place(d.where, program);
     defect.entry = d.entry;
@@ -40,6 +41,7 @@ std::vector<Defect> defects_of(const std::vector<report::Defect>& found,
     defect.when = d.condition;
     if (d.input) defect.input = report::to_json(*d.input);
     defect.unconfirmed = d.unconfirmed;
+    defect.calls = d.made_by;
     all.push_back(std::move(defect));
   }
   return all;
@@ -74,11 +76,13 @@ std::variant<Judgement, Error> check(const Request& request) try {
   if (!how) return how.error();
   programs::Wanted what = wanted(request, programs::Purpose::judge);
   what.all_classes = true;
+  check::Settings limited;
+  if (request.with_built_inputs) check::use_built_inputs(what, limited);
   auto targets = request.text
                      ? programs::list_targets_of_text(*request.text, what, request.of_class)
                      : programs::list_targets(what, request.of_class, request.timeout_seconds);
   if (!targets) return Error{Error::Kind::program, targets.error()};
-  check::Settings limited;
+
   limited.how = std::move(how).value();
   const MemoryLimit memory(task::memory_of(limited.how.budget));
   limited.how.budget.of_run.memory = &memory;

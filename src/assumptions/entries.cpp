@@ -2,6 +2,7 @@
 // The ways into the program beside its non-private methods on objects of their own class.
 #include <fmt/format.h>
 
+#include <heapsum/analysis/obligations.hpp>
 #include <heapsum/classfile/overriding.hpp>
 
 #include "escape/confinement.hpp"
@@ -42,6 +43,33 @@ bool is_called_through_supertype(OwnCode& code, const classfile::Method& declare
   return m->is_overriding || std::ranges::any_of(code.calls(*m), is_bridge);
 }
 
+/// Whoever gets the stream can run the function, but cannot choose its arguments.
+bool is_stage_of_stream(const At& made) {
+  return std::ranges::any_of(uses_of(*made.in, static_cast<Def>(made.index)), [](const auto& use) {
+    return is_call(use.first.op()) &&
+           is_in(use.first.called().owner.name, "java/util/stream/", "*Stream");
+  });
+}
+
+/// Returns the own objects that a caller may get, each with whether a flow to one is known.
+std::map<SiteId, bool> sites_for_callers(OwnCode& code, const Escape& escape) {
+  std::set<const void*> given;  // instructions and classes
+  for (const analysis::HandedOut& one : handed_out(code.graph()))
+    given.insert(one.of != nullptr ? static_cast<const void*>(one.of)
+                                   : &one.function->at.instruction());
+  std::map<SiteId, bool> all;
+  for (SiteId id = 0; id < escape.size(); ++id) {
+    if (!escape.is_own(id)) continue;
+    const Site& site = escape.site(id);
+    const bool is_given = site.kind == Site::Kind::lambda
+                              ? given.contains(&site.at.instruction())
+                              : given.contains(&code.hierarchy().find(site.type));
+    if ((is_given || escape.is_returned(id)) && !is_confined(code, site))
+      all[id] = is_given && (escape.is_returned(id) || !is_stage_of_stream(site.at));
+  }
+  return all;
+}
+
 }  // namespace
 
 std::vector<std::string> Facts::other_receivers(const std::string& of,
@@ -71,7 +99,7 @@ std::set<std::string> Facts::open_obligations(const classfile::Method& entry) {
   for (const SiteId id : results_of(code, parts_->escape, *m))
     if (const OwnLambda* lambda = parts_->lambda(id);
         lambda != nullptr && !code.callees(*lambda->target, lambda->call).library.empty() &&
-        !is_confined(code, parts_->escape.site(id)))
+        !assumptions::is_confined(code, parts_->escape.site(id)))
       all.insert(fmt::format("not checked: calls of the returned method reference {}::{}",
                              classfile::java_name(lambda->target->owner.type),
                              lambda->target->name == "<init>" ? "new" : lambda->target->name));
@@ -86,17 +114,15 @@ bool Facts::runs_in_initialiser(const classfile::Method& method) {
 std::vector<HiddenEntry> Facts::hidden_entries() {
   OwnCode& code = parts_->code;
   std::map<std::size_t, HiddenEntry> found;
-  const auto add = [&](const OwnMethod* m, bool has_captures) {
-    found.try_emplace(m->id, HiddenEntry{m->place.owner->name, m->place.method, has_captures});
+  const auto add = [&](const OwnMethod* m, bool has_captures, bool is_speculative) {
+    const HiddenEntry entry{m->place.owner->name, m->place.method, has_captures, true};
+    found.try_emplace(m->id, entry).first->second.is_speculative &= is_speculative;
   };
-  for (SiteId id = 0; id < parts_->escape.size(); ++id) {
-    if (!parts_->escape.is_own(id) || !parts_->escape.is_returned(id) ||
-        is_confined(code, parts_->escape.site(id)))
-      continue;
+  for (const auto& [id, is_given] : sites_for_callers(code, parts_->escape)) {
     if (const OwnLambda* lambda = parts_->lambda(id)) {
       const std::size_t receivers = lambda->call == classfile::Opcode::invokestatic ? 0 : 1;
       for (const OwnMethod* body : code.callees(*lambda->target, lambda->call).own)
-        if (!body->is_root) add(body, lambda->at.operands().size() > receivers);
+        if (!body->is_root) add(body, lambda->at.operands().size() > receivers, !is_given);
       continue;
     }
     for (const Klass* k : code.hierarchy().above_of(parts_->escape.site(id).type)) {
@@ -104,13 +130,28 @@ std::vector<HiddenEntry> Facts::hidden_entries() {
       const bool has_captures = std::ranges::any_of(
           k->file->fields, [](const auto& f) { return f.name.starts_with("val$"); });
       for (const classfile::Method& declared : k->file->methods)
-        if (is_called_through_supertype(code, declared)) add(code.method(&declared), has_captures);
+        if (is_called_through_supertype(code, declared))
+          add(code.method(&declared), has_captures, !is_given && is_function_class(*k));
     }
   }
   std::vector<HiddenEntry> all;
   all.reserve(found.size());
   for (auto& [id, entry] : found) all.push_back(std::move(entry));
   return all;
+}
+
+bool Facts::is_confined(const classfile::Method& method) {
+  OwnCode& code = parts_->code;
+  const OwnMethod* m = code.method(&method);
+  for (SiteId id = 0; m != nullptr && id < parts_->escape.size(); ++id) {
+    const Site& site = parts_->escape.site(id);
+    const bool runs_it = site.kind == Site::Kind::lambda
+                             ? std::ranges::count(code.calls(*m), site.at) > 0
+                             : parts_->escape.is_own(id) && !method.flags.is_private() &&
+                                   code.hierarchy().is_below(site.type, m->place.owner->name);
+    if (runs_it && !assumptions::is_confined(code, site)) return false;
+  }
+  return m != nullptr;
 }
 
 std::set<std::string> Facts::assigned_from_outside(const std::string& of) {

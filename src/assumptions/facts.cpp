@@ -8,6 +8,8 @@
 #include "fields/field_facts.hpp"
 #include "parts.hpp"
 
+#include <heapsum/analysis/effects.hpp>
+
 namespace heapsum::assumptions {
 
 namespace {
@@ -195,6 +197,13 @@ std::vector<Lambda> Facts::lasting_lambdas() {
         lambda != nullptr && parts_->escape.may_be_input(id))
       all.push_back(described(*lambda));
   return all;
+}
+
+bool Facts::depends_on_assertions(const std::string& owner, const classfile::Method& method) {
+  // Lowering may have a copy of the method.
+  const auto place = parts_->code.hierarchy().method(owner, method.name, method.descriptor);
+  return place && !assertion_effects(parts_->code.graph(), *place, analysis::kAllEdges)
+                       .surely_not(std::identity());
 }
 
 bool Facts::is_recursive(const classfile::Method& method) {

@@ -8,14 +8,15 @@
 
 #include <heapsum/calls/pool.hpp>
 #include <heapsum/calls/readings.hpp>
+#include <heapsum/calls/walks.hpp>
 
 namespace heapsum::calls {
 
 namespace {
 
+using drivers::Role;
 using jvm::Reading;
 using jvm::Seen;
-using programs::Role;
 
 std::string array_assertion(const std::string& text, const std::string& actual,
                             const std::string& descriptor) {
@@ -38,7 +39,7 @@ std::string assertion_of(const Seen& seen, const std::string& actual,
     default: break;
   }
   if (descriptor.size() > 1)
-    return fmt::format("assertEquals({}.valueOf({}), {});", programs::box_name(seen.kind), expected,
+    return fmt::format("assertEquals({}.valueOf({}), {});", drivers::box_name(seen.kind), expected,
                        actual);
   if (seen.kind == 'Z')
     return fmt::format("assert{}({});", seen.value.bits != 0 ? "True" : "False", actual);
@@ -61,7 +62,7 @@ std::string nameable_exception(std::string name, programs::Api& api, const std::
 }
 
 /// Returns the lines of a statement that has ended with this result.
-std::vector<std::string> asserted_lines(const programs::JavaStatement& s, const Seen& seen) {
+std::vector<std::string> asserted_lines(const drivers::JavaStatement& s, const Seen& seen) {
   const bool is_call = s.expression.ends_with(')');
   // The calls that follow show an object in a variable, and the test knows which arguments are null.
   const bool is_known = s.variable.empty()
@@ -109,7 +110,7 @@ struct Parts {
 };
 
 /// Returns the lines of a statement together with those of the objects that its result reaches. They evaluate a call once.
-std::vector<std::string> lines_with_readings(programs::JavaStatement s, const Seen& seen,
+std::vector<std::string> lines_with_readings(drivers::JavaStatement s, const Seen& seen,
                                              const Parts& parts, const Sequence& sequence) {
   std::span<const Reading> readings = parts.readings;
   const bool is_call = s.expression.ends_with(')');
@@ -135,7 +136,7 @@ std::vector<std::string> lines_with_readings(programs::JavaStatement s, const Se
   return lines;
 }
 
-std::string throwing_line(const programs::JavaStatement& s, const std::string& thrown,
+std::string throwing_line(const drivers::JavaStatement& s, const std::string& thrown,
                           Thrown exception) {
   // A cast is not a statement.
   const std::string call = s.expression.starts_with('(')
@@ -146,10 +147,39 @@ std::string throwing_line(const programs::JavaStatement& s, const std::string& t
              : fmt::format("assertThrows({}.class, () -> {});", thrown, call);
 }
 
+/// Each call of a walk has a result, and a call that throws is one more step.
+java::TestMethod asserting_walk(const Sequence& sequence, const jvm::TestRun& run,
+                                programs::Api& api) {
+  const jvm::Walk& walk = *sequence.walk;
+  const auto name_at = [&](std::size_t n) {
+    const std::string method = entry_of(walk.calls[n]).method;
+    return method.starts_with('<') ? "constructor" : method.substr(0, method.find('('));
+  };
+  const std::size_t last = walk.calls.size() - 1;
+  java::TestMethod test{name_at(walk.focus) +
+                        (walk.focus == last
+                             ? "_after_" + name_at(last - std::min<std::size_t>(last, 1))
+                             : "_then_" + name_at(last))};
+  for (std::size_t n = 0; n < std::min(run.seen.size(), sequence.statements.size()); ++n) {
+    const drivers::JavaStatement& s = sequence.statements[n];
+    const Seen& seen = run.seen[n];
+    if (seen.kind == Reading::kThrown)
+      test.statements.push_back(throwing_line(
+          s, nameable_exception(text_of(seen), api, programs::package_of(sequence.entry.owner)),
+          Thrown::is_expected));
+    else if (!s.variable.empty() || (seen.kind == Seen::kNothing && s.text.ends_with(')')))
+      test.statements.push_back(s.text + ";");
+    else if (seen.kind != Seen::kNothing)
+      test.statements.push_back(assertion_of(seen, s.expression, s.descriptor));
+  }
+  return test;
+}
+
 }  // namespace
 
 java::TestMethod asserting(const Sequence& sequence, const jvm::TestRun& run, programs::Api& api,
                            Thrown exception) {
+  if (sequence.walk) return asserting_walk(sequence, run, api);
   const programs::Entry& entry = sequence.entry;
   java::TestMethod test{entry.method.starts_with('<')
                             ? "constructor"
@@ -159,7 +189,7 @@ java::TestMethod asserting(const Sequence& sequence, const jvm::TestRun& run, pr
   const auto unread = unread_in(run);
   std::set<std::string> drained;  // observers that have thrown or returned null
   std::set<std::string> read;  // getters among the readings, which need not come again as observers
-  for (const programs::JavaStatement& s : sequence.statements) {
+  for (const drivers::JavaStatement& s : sequence.statements) {
     if (s.role == Role::setup) {
       lines.push_back(s.text + ";");
     } else if (seen != run.seen.end()) {

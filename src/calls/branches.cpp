@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/analysis/effects.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
 namespace heapsum::calls {
@@ -27,6 +28,34 @@ std::vector<std::vector<std::string>> names_at(const classfile::Instruction& i,
   return all;
 }
 
+std::string goal_at(const classfile::MethodPlace& m) {
+  return fmt::format("{}.{}{}", m.owner->name, m.method->name, m.method->descriptor);
+}
+
+std::vector<Write> writes_behind(programs::Api& api, const std::string& of_class) {
+  constexpr std::size_t kMostMethods = 1000;
+  std::vector<classfile::MethodPlace> methods;
+  for (const classfile::ClassFile* c : api.nest(of_class))
+    for (const auto& [owner, m] : api.methods(*c)) methods.push_back(api.place(*owner, *m));
+  // An override in another class runs only on an object of that class, which has tests of its own.
+  const analysis::Reach how{
+      {analysis::Edge::direct, analysis::Edge::lambda},
+      methods.size() + kMostMethods,
+      [&](const analysis::Target& target) { return api.calls().is_own(target.to.owner->name); }};
+  std::vector<Write> all;
+  for (const classfile::MethodPlace& m : api.calls().reached(methods, how).found) {
+    std::size_t number = 0;
+    for (const auto& [at, f] : own_effects(api.calls(), {m}).writes)
+      if (!f.field->flags.is_static() && !m.method->name.starts_with('<') &&
+          !at.field().owner.name.starts_with("java/"))
+        all.push_back({fmt::format("{}#w{}", goal_at(m), number++),
+                       std::string(at.file().source_file.value_or(m.owner->name)),
+                       std::string(f.field->name),
+                       m.method->code->line_of(at.instruction().pc).value_or(0)});
+  }
+  return all;
+}
+
 bool is_decision(Opcode op) {
   return is_within(op, Opcode::ifeq, Opcode::if_acmpne) ||
          is_within(op, Opcode::ifnull, Opcode::ifnonnull) ||
@@ -39,23 +68,34 @@ bool Branch::is_among(const Goals& goals) const {
   return std::ranges::any_of(names, [&](const std::string& name) { return goals.contains(name); });
 }
 
+/// A report asks for branches after the Api is gone, so the graph has a hierarchy of its own.
+struct Branches::Nest {
+  Nest(classfile::ClassPath& path, std::vector<std::string> classes)
+      : hierarchy(path, analysis::no_built_in), calls(hierarchy, std::move(classes)) {}
+
+  classfile::Hierarchy hierarchy;
+  analysis::CallGraph calls;
+  std::map<std::string, classfile::MethodPlace> methods{};
+};
+
 Branches::Branches(programs::Api& api, const std::string& of_class) {
-  for (const classfile::ClassFile* c : api.nest(of_class))
-    for (const classfile::Method& m : c->methods)
-      if (m.code && m.name != "<clinit>") add(*c, m, api.hierarchy());
+  std::vector<std::string> classes;
+  for (const classfile::ClassFile* c : api.nest(of_class)) classes.emplace_back(c->name);
+  nest_ = std::make_shared<Nest>(api.hierarchy().path(), std::move(classes));
+  for (const classfile::MethodPlace& m : nest_->calls.methods())
+    if (m.method->name != "<clinit>") add(m);
+  writes_ = writes_behind(api, of_class);
 }
 
-void Branches::add(const classfile::ClassFile& c, const classfile::Method& m,
-                   classfile::Hierarchy& hierarchy) {
-  const std::string method = fmt::format("{}.{}{}", c.name, m.name, m.descriptor);
-  std::set<std::string>& callees = callees_[method];
+void Branches::add(const classfile::MethodPlace& place) {
+  const classfile::ClassFile& c = *place.owner->file;
+  const classfile::Method& m = *place.method;
+  const std::string method = goal_at(place);
+  nest_->methods.emplace(method, place);
   const bool is_generated = m.flags.is_synthetic() && !m.name.starts_with("lambda$");
   bool is_assertion_flag = false;
   std::size_t sites = 0;
   for (const classfile::Instruction& i : m.code->instructions) {
-    if (const auto callee = is_call(i.opcode) ? hierarchy.method(called(c, i)) : std::nullopt)
-      callees.insert(fmt::format("{}.{}{}", callee->owner->name, callee->method->name,
-                                 callee->method->descriptor));
     if (is_decision(i.opcode))
       for (auto& names : names_at(i, fmt::format("{}#{}", method, sites++)))
         if (!is_generated && !is_assertion_flag)
@@ -72,13 +112,17 @@ void Branches::add(const classfile::ClassFile& c, const classfile::Method& m,
 
 Goals Branches::methods_behind(const Goals& goals) const {
   Goals reached;
-  std::vector<std::string> pending(goals.begin(), goals.end());
-  while (!pending.empty()) {
-    const auto at = callees_.find(pending.back());
-    pending.pop_back();
-    if (at != callees_.end() && reached.insert(at->first).second)
-      pending.insert(pending.end(), at->second.begin(), at->second.end());
-  }
+  if (!nest_) return reached;
+  std::vector<classfile::MethodPlace> roots;
+  for (const std::string& goal : goals)
+    if (const auto at = nest_->methods.find(goal); at != nest_->methods.end())
+      roots.push_back(at->second);
+  const auto is_inside = [&](const analysis::Target& target) {
+    return nest_->calls.is_own(target.to.owner->name);
+  };
+  for (const classfile::MethodPlace& m :
+       nest_->calls.reached(roots, {.edges = analysis::kEvidentCalls, .admits = is_inside}).found)
+    reached.insert(goal_at(m));
   return reached;
 }
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include <heapsum/calls/pool.hpp>
-#include <heapsum/programs/simpler_draws.hpp>
+#include <heapsum/drivers/simpler_draws.hpp>
 
 namespace heapsum::calls {
 
@@ -20,13 +20,13 @@ Goals Pool::shown_by(const Sequence& sequence, const cage::Patience& patience) {
 
 /// Leaves out the calls and digits that the wanted branches do not need in order to show.
 Sequence Pool::shortened(Sequence sequence, const Goals& wanted, const cage::Patience& patience) {
-  std::vector<programs::Redraw> failed;
+  std::vector<drivers::Redraw> failed;
   for (int n = 0; n < kMostRedrawsOfSequence && !patience.is_expired(); ++n) {
-    const auto redraws = programs::simpler_draws(sequence.driver, sequence.wish.given);
+    const auto redraws = drivers::simpler_draws(sequence.driver, sequence.wish.given);
     const auto next = std::ranges::find_if(
-        redraws, [&](const programs::Redraw& one) { return std::ranges::count(failed, one) == 0; });
+        redraws, [&](const drivers::Redraw& one) { return std::ranges::count(failed, one) == 0; });
     if (next == redraws.end()) break;
-    programs::DriverWish wish = sequence.wish;
+    drivers::DriverWish wish = sequence.wish;
     wish.given[next->first] = next->second;
     auto shorter = sequence_of(wish);
     if (shorter) shorter->shown = shown_by(*shorter, patience);

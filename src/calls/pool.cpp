@@ -10,9 +10,9 @@
 
 namespace heapsum::calls {
 
-using programs::DriverWish;
+using drivers::DriverWish;
+using drivers::Values;
 using programs::Entry;
-using programs::Values;
 
 std::string goal_of(const Entry& entry) { return entry.owner + "." + entry.method; }
 

@@ -30,8 +30,8 @@ std::string text_of(const jvm::Seen& seen) {
 
 std::string in_java(std::string expression, const Sequence& sequence) {
   std::size_t n = 0;
-  for (const programs::JavaStatement& s : sequence.statements) {
-    if (s.role == programs::Role::setup) continue;
+  for (const drivers::JavaStatement& s : sequence.statements) {
+    if (s.role == drivers::Role::setup) continue;
     const std::string mark = fmt::format("@{}@", n++);
     if (const std::size_t at = expression.find(mark); at != std::string::npos)
       return expression.replace(at, mark.size(), s.expression);

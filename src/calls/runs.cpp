@@ -48,10 +48,20 @@ std::optional<jvm::TestRun> in_common(jvm::TestRun run, const std::optional<jvm:
   if (!other || other->exception != run.exception || other->seen.size() != run.seen.size())
     return {};
   std::erase_if(run.goals, [&](const std::string& goal) { return !other->goals.contains(goal); });
-  for (std::size_t n = 0; n < run.seen.size(); ++n)
+  for (std::size_t n = 0; n < run.seen.size(); ++n) {
+    const bool throws =
+        run.seen[n].kind == jvm::Reading::kThrown || other->seen[n].kind == jvm::Reading::kThrown;
+    if (throws && run.seen[n] != other->seen[n]) return {};
     run.seen[n] = common_part(run.seen[n], other->seen[n]);
+  }
   run.readings = common_readings(run, *other);
   return run;
+}
+
+std::optional<jvm::TestRun> repeated(jvm::Fuzzer& java, const Sequence& sequence,
+                                     const cage::Patience& patience) {
+  if (sequence.walk) return java.repeat_walk(sequence.walk->code, patience);
+  return java.repeat(sequence.driver.classes, goal_of(sequence.entry), patience);
 }
 
 }  // namespace
@@ -69,7 +79,7 @@ Runs Pool::run(const std::vector<Sequence>& all, const cage::Patience& patience)
   fuzzer_.reset(place_.class_path, class_);
   Runs runs(all.size());
   for (std::size_t n = 0; n < all.size() && !patience.is_expired(); ++n)
-    runs[n] = fuzzer_.repeat(all[n].driver.classes, goal_of(all[n].entry), patience);
+    runs[n] = repeated(fuzzer_, all[n], patience);
   return runs;
 }
 
@@ -79,10 +89,22 @@ Runs Pool::brief_runs(std::size_t first, const cage::Patience& patience) {
   Runs runs(sequences_.size() - first);
   for (std::size_t n = 0; n < runs.size() && !patience.is_expired(); ++n) {
     const Sequence& one = sequences_[first + n];
-    if (const auto run = fuzzer_.repeat(one.driver.classes, goal_of(one.entry), patience))
-      runs[n] = in_common(*run, other_.repeat(one.driver.classes, goal_of(one.entry), patience));
+    if (const auto run = repeated(fuzzer_, one, patience))
+      runs[n] = in_common(*run, repeated(other_, one, patience));
   }
   return runs;
+}
+
+std::optional<jvm::TestRun> Pool::varied_run(const Sequence& sequence,
+                                             const cage::Patience& patience) {
+  std::optional<jvm::TestRun> run;
+  for (int pass = 0; pass <= kFurtherRuns && (run || pass == 0); ++pass) {
+    other_.reset(place_.class_path);
+    other_.use_order(pass);
+    const auto again = repeated(other_, sequence, patience);
+    run = run ? in_common(*run, again) : again;
+  }
+  return run;
 }
 
 Runs Pool::stable_runs(const std::vector<Sequence>& all, const cage::Patience& patience) {
@@ -97,9 +119,7 @@ Runs Pool::stable_runs(const std::vector<Sequence>& all, const cage::Patience& p
     for (const std::size_t n : order) {
       std::optional<jvm::TestRun>& run = runs[n];
       if (!run) continue;
-      const auto again = patience.is_expired() ? std::nullopt
-                                               : other_.repeat(all[n].driver.classes,
-                                                               goal_of(all[n].entry), patience);
+      const auto again = patience.is_expired() ? std::nullopt : repeated(other_, all[n], patience);
       // When the time is short, two runs have to do.
       if (pass > 0 && !again && patience.extended(-std::chrono::seconds(1)).is_expired())
         return runs;

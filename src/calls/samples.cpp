@@ -12,17 +12,17 @@ Numbers numbers_after(Numbers before, jvm::Fuzzed::End end) {
   return end == stuck || end == blocked || end == exited ? Numbers::none : before;
 }
 
-programs::DriverWish Samples::next(const programs::Entry& entry, const Round& round) {
+drivers::DriverWish Samples::next(const programs::Entry& entry, const Round& round) {
   return {.owner = entry.owner,
           .method = entry.method,
           .calls = round.calls,
           .is_repeated = round.is_repeated,
           .seed = ++count,
-          .values = programs::Values::drawn};
+          .values = drivers::Values::drawn};
 }
 
-programs::DriverWish after_prefix(programs::DriverWish drawn, const jvm::Fuzzed& fuzzed) {
-  drawn.values = programs::Values::after_prefix;
+drivers::DriverWish after_prefix(drivers::DriverWish drawn, const jvm::Fuzzed& fuzzed) {
+  drawn.values = drivers::Values::after_prefix;
   drawn.given = fuzzed.witness;
   return drawn;
 }

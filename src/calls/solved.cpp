@@ -16,7 +16,7 @@ namespace {
 constexpr std::uint32_t kLength = 8, kDeepestStack = 100, kMostIterations = 1100;
 constexpr unsigned kEffortOfQuery = 60;
 
-void explore_driver(const task::Task& task, const programs::Driver& driver, const std::string& file,
+void explore_driver(const task::Task& task, const drivers::Driver& driver, const std::string& file,
                     Solved& into) {
   const syntax::Program& program = task.program();
   task::Desk desk(task);
@@ -34,7 +34,7 @@ void explore_driver(const task::Task& task, const programs::Driver& driver, cons
           !taken.emplace(e.where, e.result, kind).second)
         continue;
       const std::string in = program.source.file_at(program[e.where].where.begin);
-      is_new |= in == file || in.starts_with(programs::kDriver);
+      is_new |= in == file || in.starts_with(drivers::kDriver);
     }
     // A JVM also finishes a path that was cut, or that came to unsupported code.
     if (const auto input = is_new ? desk.input_of(c) : std::nullopt)
@@ -46,7 +46,7 @@ void explore_driver(const task::Task& task, const programs::Driver& driver, cons
 
 }  // namespace
 
-Solved solved(const programs::Drivers& drivers, const programs::Driver& driver,
+Solved solved(const drivers::Drivers& drivers, const drivers::Driver& driver,
               const SolverWish& wish) {
   task::Settings how{.limits = task::with_length({.k = 2}, kLength),
                      .budget = {.of_run = wish.patience, .max_work = wish.work}};

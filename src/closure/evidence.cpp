@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/classfile/bytecode.hpp>
-#include <heapsum/programs/sequence_driver.hpp>
+#include <heapsum/drivers/sequence_driver.hpp>
 
 namespace heapsum::closure {
 
@@ -21,7 +21,7 @@ bool is_overflow(const Site& site) {
 
 std::string line_text(const Site& site) {
   return fmt::format("line {} of {}", site.line.number,
-                     programs::short_name(classfile::top_level(site.line.owner)));
+                     drivers::short_name(classfile::top_level(site.line.owner)));
 }
 
 std::string_view rule_text(Rule rule) {
@@ -39,6 +39,7 @@ std::string failure_text(const Reached& failure) {
   const std::string line = line_text(failure.site);
   if (!failure.confirmed)
     return fmt::format("a state fails at {}, and the search did not reproduce that by calls", line);
+  if (failure.site.thrown.empty()) return "calls that pass null or use internal helpers do not end";
   return fmt::format("calls {}fail at {}",
                      failure.is_odd ? "that pass null or use internal helpers " : "", line);
 }
@@ -67,20 +68,27 @@ std::vector<Obstacle> obstacles_to(const Evidence& found, const classfile::Metho
   return all;
 }
 
+std::string further_bounds(const Evidence& found) {
+  return found.bounds.empty() ? "" : fmt::format(", with {}", fmt::join(found.bounds, "; "));
+}
+
+std::string bounded_objects(const Evidence& found) {
+  return found.bounded.size() == 1 ? *found.bounded.begin() : "objects of each class";
+}
+
 std::string closed_text(const Evidence& found, std::size_t failures) {
-  const std::string objects =
-      found.bounded.size() == 1 ? *found.bounded.begin() + " objects" : "objects of each class";
   return fmt::format(
       "No sequence of {0}'s constructors and methods reaches {1} while at most {2} {3} are in use "
-      "between calls, and the caller keeps at most two {0} objects and one other returned object. "
+      "between calls{5}. "
       "Larger structures, subclasses, {4}and elements that change, throw or call back were not "
       "checked.",
-      programs::short_name(found.owner),
+      drivers::short_name(found.owner),
       failures == 1 ? "this failure" : fmt::format("these {} failures", failures), found.nodes,
-      objects,
+      bounded_objects(found),
       found.counters.empty()
           ? ""
-          : fmt::format("counts beyond 2^30 in {}, ", fmt::join(found.counters, " or ")));
+          : fmt::format("counts beyond 2^30 in {}, ", fmt::join(found.counters, " or ")),
+      further_bounds(found));
 }
 
 }  // namespace
@@ -91,8 +99,9 @@ Site site_of(const report::Cause& cause) {
 }
 
 bool Evidence::is_outside(const Site& site) const {
-  return !has_writable_fields && nodes >= 2 && !is_overflow(site) && lines.contains(site.line) &&
-         !refusals.contains(site) && std::ranges::count(failures, site, &Reached::site) == 0;
+  return !has_writable_fields && nodes >= 2 && !(is_overflow(site) && has_endless_path) &&
+         lines.contains(site.line) && !refusals.contains(site) &&
+         std::ranges::count(failures, site, &Reached::site) == 0;
 }
 
 report::StateSearch Evidence::about(const classfile::Method* method, const std::vector<Site>& sites,
@@ -107,10 +116,47 @@ report::StateSearch Evidence::about(const classfile::Method* method, const std::
     if (!one.what.empty()) all.left_out.push_back(one.what);
   const Obstacle& first = open.front();
   all.unmet = first.rule;
-  all.sentence = fmt::format("Rule {} of --accept calls ({}) is not met: {}{}{}.",
-                             static_cast<int>(first.rule) + 1, rule_text(first.rule), first.what,
-                             first.what.empty() ? "" : " ", first.why);
+  all.sentence =
+      fmt::format("Rule {} of --accept calls ({}) is not met: {}.",
+                  static_cast<int>(first.rule) + 1, rule_text(first.rule), first.sentence());
   return all;
+}
+
+std::vector<Obstacle> Evidence::doubts(const classfile::Method* method) const {
+  const auto concerns = [&](const classfile::Method* other) {
+    return method == nullptr || other == method;
+  };
+  std::vector<Obstacle> all;
+  for (const Obstacle& one : obstacles)
+    if (one.only_for == nullptr || concerns(one.only_for)) all.push_back(one);
+  for (const Reached& one : failures) {
+    const bool is_bug = std::ranges::any_of(failures, [&](const Reached& other) {
+      return other.site == one.site && other.confirmed && !other.is_odd &&
+             other.method == one.method;
+    });
+
+    if (!is_bug && (concerns(one.method) || one.site.thrown == kBrokenInvariant))
+      all.push_back({Rule::failures_are_confirmed,
+                     {},
+                     fmt::format("{}: {}", one.method != nullptr ? one.method->name : "a field",
+                                 failure_text(one))});
+  }
+  std::ranges::stable_sort(all, {}, &Obstacle::rule);
+  return all;
+}
+
+std::string Evidence::claim(const std::string& method) const {
+  return fmt::format(
+      "No sequence of public calls fails{}{}{}{}{}.{}", method.empty() ? "" : " in " + method,
+      invariants.empty() ? "" : fmt::format(" or breaks {}", fmt::join(invariants, " or ")),
+      bounded.empty() ? "" : fmt::format(" up to {} {}", nodes, bounded_objects(*this)),
+      further_bounds(*this),
+      counters.empty()
+          ? ""
+          : fmt::format(", and counts within ±2^30 in {}", fmt::join(counters, " and ")),
+      refused_with.empty()
+          ? ""
+          : fmt::format(" Some calls are refused with {}.", fmt::join(refused_with, ", ")));
 }
 
 }  // namespace heapsum::closure

@@ -12,28 +12,66 @@ namespace {
 /// Forgotten facts may make one sequence infeasible, so the 1st, 2nd, 4th, … state with a failure each get a replay.
 constexpr std::size_t kLastReplayed = 16;
 
+bool may_be_misuse(const Failures::Moves& moves, const Surface& surface) {
+  const auto has_node = [&](const Move* move) {
+    if (move->member == nullptr) return false;
+    const auto arguments =
+        std::span(move->operands).subspan(move->member->callable.has_receiver() ? 1 : 0);
+    return std::ranges::any_of(arguments, [&](From from) {
+      return from.kind == From::Kind::held || surface.is_node(move->member->receiver);
+    });
+  };
+  const std::string& last = moves.back()->member->callable.name.name;
+  return last.starts_with("next") || last == "previous" || std::ranges::any_of(moves, has_node);
+}
+
 }  // namespace
 
-void Failures::add(report::Cause cause, const Move& call, const Frontier& frontier) {
+bool Failures::add(report::Cause cause, const Moves& moves, const Surface& surface) {
+  const Move& call = *moves.back();
   for (report::Cause::Frame& frame : cause.stack)
     frame.is_users = classfile::is_of_the_runtime(frame.owner)
                          ? classfile::is_of_the_runtime(request_.owner)
                          : !request_.is_library(frame.owner);
   const std::size_t first = call.member->callable.has_receiver() ? 1 : 0;
   for (std::size_t n = first; n < call.operands.size(); ++n)
-    if (call.operands[n] == From::null) cause.null_arguments.push_back(n - first);
-  const Reached found{call.member->method, site_of(cause),
-                      frontier[call.state].is_odd || call.member->is_internal};
-  if (!request_.methods.contains(found.method) && !request_.suspects.contains(found.site) &&
+    if (call.operands[n].kind == From::Kind::null || call.operands[n].nulls != 0)
+      cause.null_arguments.push_back(n - first);
+  const Reached found{call.member->method, site_of(cause)};
+  if (!is_wanted(found.method) && !request_.suspects.contains(found.site) &&
       !request_.known.contains(found.site))
-    return;
+    return false;
   const report::Label label = label_of(cause);
   // A null in a field has that label too, if the class seems to expect the call of a setter.
-  if (label == report::Label::null_argument && !cause.null_arguments.empty()) return;
+  if (label == report::Label::null_argument && !cause.null_arguments.empty()) return true;
   if (label == report::Label::rejected_argument) {
     refusals_.insert(found.site);
-    return;
+    return true;
   }
+  note(found, moves, surface);
+  return false;
+}
+
+void Failures::add_endless(const Moves& moves, const Surface& surface) {
+  if (const classfile::Method* m = moves.back()->member->method; is_wanted(m))
+    note({m}, moves, surface);
+}
+
+void Failures::add_broken(const Moves& moves, const Surface& surface) {
+  const Member& invariant = *moves.back()->member;
+  const auto writer = std::find_if(moves.rbegin() + 1, moves.rend(),
+                                   [](const Move* move) { return move->member != nullptr; });
+  const std::uint32_t line =
+      invariant.method->code ? invariant.method->code->line_of(0).value_or(0) : 0;
+  note({(*writer)->member->method,
+        {{std::string(invariant.owner->name), line}, std::string(kBrokenInvariant)}},
+       moves, surface);
+}
+
+void Failures::note(Reached found, const Moves& moves, const Surface& surface) {
+  const Move& call = *moves.back();
+  found.is_odd = call.member->is_internal ||
+                 (moves.size() > 1 && moves[moves.size() - 2]->oddity != Oddity::none);
   auto at = std::ranges::find_if(all_, [&](const Tried& t) {
     return t.reached.method == found.method && t.reached.site == found.site &&
            (found.is_odd || !t.reached.is_odd);
@@ -43,8 +81,9 @@ void Failures::add(report::Cause cause, const Move& call, const Frontier& fronti
       request_.known.contains(found.site) ||
       std::exchange(at->last_state, call.state) == call.state)
     return;
-  if (std::has_single_bit(++at->states) && at->states <= kLastReplayed)
-    replay(at->reached, frontier.calls_to(call));
+  if (!std::has_single_bit(++at->states) || at->states > kLastReplayed) return;
+  at->reached.may_be_misuse = may_be_misuse(moves, surface);
+  replay(at->reached, calls_of(moves, surface));
 }
 
 report::Label Failures::label_of(const report::Cause& cause) {
@@ -56,25 +95,30 @@ report::Label Failures::label_of(const report::Cause& cause) {
   return at->second;
 }
 
-void Failures::replay(Reached& failure, const std::vector<programs::TracedCall>& calls) {
-  using enum programs::ElementClass;
-  const bool has_elements = std::ranges::any_of(calls, [](const programs::TracedCall& call) {
+void Failures::replay(Reached& failure, const std::vector<drivers::TracedCall>& calls) {
+  using enum drivers::ElementClass;
+  const bool has_elements = std::ranges::any_of(calls, [](const drivers::TracedCall& call) {
     return std::ranges::count(call.callee.operands, kElement, class_in) > 0;
   });
-  for (const programs::ElementClass elements : {integer, string}) {
+  for (const drivers::ElementClass elements : {integer, string}) {
     if (work_ > request_.most_work / 2) return;
-    const auto driver = programs::trace_driver(api_, request_.owner, calls, elements);
+    const auto driver = drivers::trace_driver(api_, request_.owner, calls, elements);
     if (!driver) return;
-    Replayed replayed = request_.replay(*driver, failure.site);
+    Replayed replayed = request_.replay(*driver, failure.site, calls.back().callee);
     work_ += replayed.work;
     failure.confirmed = std::move(replayed.defect);
     if (failure.confirmed || !has_elements) break;
   }
-  if (failure.confirmed && !failure.is_odd) open_.erase(failure.site);
+  if (!failure.confirmed || failure.is_odd) return;
+  open_.erase(failure.site);
+  has_bug_ = true;
 }
 
 void Failures::tell(Evidence& evidence) const {
-  for (const Tried& one : all_) evidence.failures.push_back(one.reached);
+  // A long run that no replay shows to be endless is only an obstacle.
+  for (const Tried& one : all_)
+    if (one.reached.confirmed || !one.reached.site.thrown.empty())
+      evidence.failures.push_back(one.reached);
   evidence.refusals = refusals_;
   evidence.work += work_;
 }

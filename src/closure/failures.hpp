@@ -14,7 +14,14 @@ class Failures {
   Failures(programs::Api& api, const Request& request)
       : api_(api), request_(request), open_(request.suspects) {}
 
-  void add(report::Cause cause, const Move& call, const Frontier& frontier);
+  /// The last of the moves fails.
+  using Moves = std::vector<const Move*>;
+  /// Returns whether the labels blame the arguments.
+  bool add(report::Cause cause, const Moves& moves, const Surface& surface);
+  void add_endless(const Moves& moves, const Surface& surface);
+  /// The last move calls an invariant.
+  void add_broken(const Moves& moves, const Surface& surface);
+  [[nodiscard]] bool has_bug() const { return has_bug_; }
   [[nodiscard]] bool are_suspects_confirmed() const {
     return open_.empty() && !request_.suspects.empty();
   }
@@ -27,8 +34,12 @@ class Failures {
     std::size_t states = 0, last_state = 0;  // in which it was seen
   };
 
+  void note(Reached found, const Moves& moves, const Surface& surface);
+  [[nodiscard]] bool is_wanted(const classfile::Method* method) const {
+    return request_.methods.empty() || request_.methods.contains(method);
+  }
   report::Label label_of(const report::Cause& cause);
-  void replay(Reached& failure, const std::vector<programs::TracedCall>& calls);
+  void replay(Reached& failure, const std::vector<drivers::TracedCall>& calls);
 
   programs::Api& api_;
   const Request& request_;
@@ -37,6 +48,7 @@ class Failures {
   std::map<std::tuple<Site, std::set<Line>, bool, std::vector<std::size_t>>, report::Label>
       labels_{};
   task::Work work_ = 0;
+  bool has_bug_ = false;
 };
 
 }  // namespace heapsum::closure

@@ -4,22 +4,20 @@
 namespace heapsum::closure {
 
 const Frontier::Found* Frontier::add(State state, const Move& by) {
-  const bool is_odd = by.state < found_.size() &&
-                      (found_[by.state].is_odd || std::ranges::count(by.operands, From::null) > 0 ||
-                       (by.member != nullptr && by.member->is_internal));
   auto& [form, alike] = *by_form_.try_emplace(std::move(state.form)).first;
   // An odd state must not hide another, or a bug would be blamed on its odd call.
   for (const std::size_t n : alike)
-    if (state.facts.implies(found_[n].facts) && (is_odd || !found_[n].is_odd)) return nullptr;
+    if (state.facts.implies(found_[n].facts) && found_[n].by.oddity <= by.oddity) return nullptr;
   std::erase_if(alike, [&](std::size_t n) {
-    const Found& old = found_[n];
-    if (!old.facts.implies(state.facts) || (is_odd && !old.is_odd)) return false;
+    Found& old = found_[n];
+    if (!old.facts.implies(state.facts) || old.by.oddity < by.oddity) return false;
     waiting_.erase({old.rank(), n});
+    old.is_covered = true;
     return true;
   });
   alike.push_back(found_.size());
-  found_.push_back({&form, std::move(state.facts), state.size, by, is_odd,
-                    state.further_held + (is_odd ? 1 : 0)});
+  found_.push_back({&form, std::move(state.facts), state.size, by,
+                    state.further_held + (by.oddity != Oddity::none ? 1 : 0)});
   waiting_.emplace(found_.back().rank(), alike.back());
   return &found_.back();
 }
@@ -29,25 +27,64 @@ std::optional<std::size_t> Frontier::next() {
   return waiting_.extract(waiting_.begin()).value().second;
 }
 
-std::vector<programs::TracedCall> Frontier::calls_to(const Move& last) const {
-  using Operand = programs::TracedCall::Operand;
+void Frontier::reopen(std::size_t state) {
+  if (!found_[state].is_covered) waiting_.emplace(found_[state].rank(), state);
+}
+
+std::vector<const Move*> Frontier::moves_to(const Move& last) const {
   std::vector<const Move*> moves{&last};
   while (moves.back()->state != 0) moves.push_back(&found_[moves.back()->state].by);
   std::ranges::reverse(moves);
-  std::vector<programs::TracedCall> calls;
-  std::array<Operand, 3> held{};
+  return moves;
+}
+
+namespace {
+
+using drivers::TracedCall;
+using Operand = TracedCall::Operand;
+
+std::vector<TracedCall> only_needed(std::vector<TracedCall> calls, std::set<std::size_t> needed) {
+  for (std::size_t n = calls.size(); n-- > 0;)
+    for (const Operand& one : calls[n].operands)
+      if (needed.contains(n) && one.kind == Operand::Kind::result) needed.insert(one.call);
+  std::vector<TracedCall> kept;
+  for (const std::size_t n : needed)
+    for (Operand& one : kept.emplace_back(std::move(calls[n])).operands)
+      one.call =
+          static_cast<std::size_t>(std::distance(needed.begin(), needed.lower_bound(one.call)));
+  return kept;
+}
+
+}  // namespace
+
+std::vector<TracedCall> calls_of(const std::vector<const Move*>& moves, const Surface& surface) {
+  std::vector<TracedCall> calls;
+  std::set<std::size_t> writers;
+  std::vector<Operand> held;
+  const auto plain = [](From from) {
+    return Operand{from.kind == From::Kind::any ? Operand::Kind::any : Operand::Kind::null};
+  };
   const auto operand = [&](From from) -> Operand {
-    if (from == From::any) return {Operand::Kind::any};
-    if (from == From::null) return {Operand::Kind::null};
-    if (from == From::result) return {Operand::Kind::result, calls.size() - 1};
-    return held.at(static_cast<std::size_t>(from));
+    if (from.kind == From::Kind::held) return held.at(from.index);
+    if (from.kind == From::Kind::any || from.kind == From::Kind::null) return plain(from);
+    if (from.kind == From::Kind::made) {
+      TracedCall& maker = calls.emplace_back(TracedCall{surface.makers()[from.index]});
+      while (maker.operands.size() < maker.callee.operands.size())
+        maker.operands.push_back(plain(from.part(maker.operands.size())));
+    }
+    return {Operand::Kind::result, calls.size() - 1};
   };
   for (const Move* move : moves) {
-    if (move->member != nullptr) calls.push_back({move->member->callable, {}, move->throws});
-    for (const From from : move->operands) calls.back().operands.push_back(operand(from));
-    held = {operand(move->kept[0]), operand(move->kept[1]), operand(move->kept[2])};
+    std::vector<Operand> operands, kept;
+    std::ranges::transform(move->operands, std::back_inserter(operands), operand);
+    if (const Member* m = move->member) {
+      if (move->writes) writers.insert(calls.size());
+      calls.push_back({m->callable, operands, move->throws, !m->invariant.empty()});
+    }
+    std::ranges::transform(move->kept, std::back_inserter(kept), operand);
+    held = std::move(kept);
   }
-  return calls;
+  return only_needed(std::move(calls), std::move(writers));
 }
 
 }  // namespace heapsum::closure

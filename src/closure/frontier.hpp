@@ -11,18 +11,34 @@
 
 namespace heapsum::closure {
 
-/// The origin of an operand, or of an object that is held after a move. The first three index Held.
-enum class From : std::uint8_t { first, second, handle, result, null, any };
-using Kept = std::array<From, 3>;
-inline constexpr Kept kAllKept{From::first, From::second, From::handle};
+/// The origin of an operand, or of an object that is held after a move.
+struct From {
+  enum class Kind : std::uint8_t { held, result, null, any, made };
+
+  Kind kind = Kind::null;
+  std::size_t index = 0;  // into Held, or into the makers of the surface
+  unsigned nulls = 0;     // a bit for each operand of the maker that is null
+
+  [[nodiscard]] From part(std::size_t n) const {
+    return {(nulls >> n & 1U) != 0 ? Kind::null : Kind::any};
+  }
+};
+
+/// How far calls are from ordinary ones.
+enum class Oddity : std::uint8_t {
+  none,
+  odd,          // one passes null, or is of an internal helper
+  null_element  // one does what callers are trusted not to do, so its states only show that lines can run
+};
 
 /// A call, or without a member a change of the objects that the caller keeps.
 struct Move {
   std::size_t state = 0;
   const Member* member = nullptr;
   std::vector<From> operands{};
-  bool throws = false;
-  Kept kept = kAllKept;
+  Oddity oddity = Oddity::none;  // of all calls up to this one
+  bool throws = false, writes = true;
+  std::vector<From> kept{};
 };
 
 class Frontier {
@@ -32,8 +48,9 @@ class Frontier {
     Facts facts;
     std::uint32_t size;
     Move by;
-    bool is_odd;           // a call that led here passes null, or is of an internal helper
-    std::uint32_t extras;  // the held objects beside the first instance, and 1 if it is odd
+
+    std::uint32_t extras;     // the held objects beside the first instance, and 1 if it is odd
+    bool is_covered = false;  // by a later state
 
     [[nodiscard]] std::uint32_t rank() const { return size + 3 * extras; }
   };
@@ -42,15 +59,21 @@ class Frontier {
   const Found* add(State state, const Move& by);
   /// Takes the oldest state of the least rank. Extras multiply the states, so those without them get ahead.
   std::optional<std::size_t> next();
+  /// The state gets another turn.
+  void reopen(std::size_t state);
   [[nodiscard]] const Found& operator[](std::size_t state) const { return found_[state]; }
   [[nodiscard]] std::size_t size() const { return found_.size(); }
-  /// Returns the calls from the start up to and including this one.
-  [[nodiscard]] std::vector<programs::TracedCall> calls_to(const Move& last) const;
+  /// Returns the moves from the start up to and including this one.
+  [[nodiscard]] std::vector<const Move*> moves_to(const Move& last) const;
 
  private:
   std::map<Form, std::vector<std::size_t>> by_form_{};
   std::deque<Found> found_{};
   std::set<std::pair<std::uint32_t, std::size_t>> waiting_{};  // with their ranks
 };
+
+/// Leaves out the calls that neither write nor return an object that a later one uses.
+std::vector<drivers::TracedCall> calls_of(const std::vector<const Move*>& moves,
+                                          const Surface& surface);
 
 }  // namespace heapsum::closure

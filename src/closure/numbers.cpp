@@ -71,6 +71,8 @@ class PathOrder {
   std::unordered_set<guard::NodeRef, guard::NodeHash> tangled_{};
 };
 
+}  // namespace
+
 void assume(World& world, Run& run, Formula fact) {
   if (fact.is_true() || run.obstacle) return;
   const guard::Verdict found = world.machine().oracle().ask(run.config.path, fact);
@@ -78,8 +80,6 @@ void assume(World& world, Run& run, Formula fact) {
     return run.give_up(Rule::only_size_cuts, "the solver found no numbers for a state");
   run.config.path = run.config.path.with(fact, found.model);
 }
-
-}  // namespace
 
 NumberTerm settled(World& world, const Run& run, NumberTerm n) {
   guard::Terms& terms = world.terms();
@@ -90,14 +90,17 @@ NumberTerm settled(World& world, const Run& run, NumberTerm n) {
   return world.may_hold(path, !terms.equal(n, value)) ? n : value;
 }
 
-Relations order_of(World& world, const guard::Path& path, const std::vector<NumberTerm>& numbers) {
+Relations order_of(World& world, const Run& run, const std::vector<NumberTerm>& numbers) {
   guard::Terms& terms = world.terms();
+  const guard::Path& path = run.config.path;
   PathOrder known(terms, path);
   std::vector<std::size_t> indices;
   indices.reserve(numbers.size());
   for (const NumberTerm n : numbers) indices.push_back(known.index_of(n));
   Relations order = known.order().among(indices);
   const auto needs_solver = [&](NumberTerm a, NumberTerm b) {
+    // The path lacks what follows for integers, as 1 < y does from 0 < x < y.
+    if (b.is_literal() && b.value() != 0 && std::ranges::count(run.counters, a) > 0) return true;
     return known.is_tangled(a) && (b.is_literal() || known.is_tangled(b) || !is_plain(terms, a));
   };
   for (std::size_t i = 0; i < numbers.size(); ++i)

@@ -13,8 +13,10 @@ namespace heapsum::closure {
 NumberTerm settled(World& world, const Run& run, NumberTerm n);
 
 /// Returns relations that the path implies.
-Relations order_of(World& world, const guard::Path& path, const std::vector<NumberTerm>& numbers);
+Relations order_of(World& world, const Run& run, const std::vector<NumberTerm>& numbers);
 
+/// Adds a fact that the path admits.
+void assume(World& world, Run& run, Formula fact);
 /// Adds the order to the path, and keeps its counters far from an overflow.
 void assume_order(World& world, Run& run, const std::vector<NumberTerm>& numbers,
                   const Relations& order);

@@ -15,13 +15,6 @@ class Observers {
   [[nodiscard]] bool has(const Member& member) const;
 
  private:
-  using Code = std::pair<const classfile::ClassFile*, const classfile::Method*>;
-  using Callees = std::optional<std::vector<Code>>;  // none: there may be an effect
-
-  [[nodiscard]] Callees callees_of(const classfile::ClassFile& c,
-                                   const classfile::Instruction& i) const;
-  [[nodiscard]] Callees callees_of(const classfile::MethodRef& callee) const;
-  [[nodiscard]] std::vector<Code> named(const std::vector<std::string_view>& names) const;
   void note_field(const classfile::Field& f);
 
   const Surface& surface_;

@@ -3,12 +3,24 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/drivers/sequence_driver.hpp>
 #include <heapsum/lower/origin.hpp>
-#include <heapsum/programs/sequence_driver.hpp>
+#include <heapsum/semantics/numbers.hpp>
+
+#include "numbers.hpp"
+#include "texts.hpp"
 
 namespace heapsum::closure {
 
 namespace {
+
+bool is_in_jdk(World& world, const Run& run) {
+  const auto* call = std::get_if<semantics::PopTo>(run.config.kont.newest_where(
+      [](const semantics::Frame& k) { return std::holds_alternative<semantics::PopTo>(k); }));
+  if (call == nullptr) return true;
+  const ClassId owner = world.program()[call->callee].owner;
+  return owner == world.program().entry_owner || world.facts(owner).is_jdks;
+}
 
 bool finish_step(Run& run, Value result) {
   run.config.kont.pop();
@@ -38,6 +50,16 @@ bool OpaqueSteps::take(Run& run, const Value& value) {
          test(run, location_of(k->left), object, kSame);
 }
 
+OpaqueSteps::Meaning OpaqueSteps::meaning_in_random(const syntax::Method& m) {
+  const auto is = [&](std::string_view name, std::size_t most_parameters) {
+    return lower::may_be_lowered_as(name, m.name) && m.parameters.size() <= most_parameters;
+  };
+  if (m.role == syntax::Method::Role::constructor && m.parameters.empty())
+    return Meaning::generator;
+  return is("nextInt", 1) || is("nextLong", 0) || is("nextBoolean", 0) ? Meaning::chance
+                                                                       : Meaning::other;
+}
+
 OpaqueSteps::Callee OpaqueSteps::callee_of(syntax::MethodId id) {
   const syntax::Method& m = world_.program()[id];
   const ClassFacts& owner = world_.facts(m.owner);
@@ -49,11 +71,17 @@ OpaqueSteps::Callee OpaqueSteps::callee_of(syntax::MethodId id) {
   const lower::MethodRole role = lower::role_by_name(m.name);
   if (!owner.is_jdks) return {Meaning::other, first};
   if (role == lower::MethodRole::same_value) return {Meaning::same, first};
-  if (is("toString", 1) && (!is_static || owner.is_value || role == lower::MethodRole::on_anything))
-    return {Meaning::text, first};
+  // Character.toString(int) refuses an invalid code point.
+  if (is_static && owner.name == "java/lang/Character") return {Meaning::other, first};
+  const bool is_on_object = !is_static || role == lower::MethodRole::on_anything;
+  if (is("toString", 1) && (is_on_object || owner.is_value)) return {Meaning::text, first};
   if (is("toNewString", 1) || (is("valueOf", 1) && owner.name == classfile::kString))
     return {Meaning::text, first};
-  if (is_static && role != lower::MethodRole::on_anything) return {Meaning::other, first};
+  if (is("hash", 1) && owner.name == "java/util/HashMap") return {Meaning::bin, first};
+  if (is("isOpen", 1) && owner.name == "java/util/HeapsumOrder") return {Meaning::order, first};
+  if (owner.name == "java/util/Random" && world_.surface().is_trusting() && !is_static)
+    return {meaning_in_random(m), first};
+  if (!is_on_object) return {Meaning::other, first};
   if (is("equals", 2)) return {Meaning::equals, first};
   if (is("compareTo", 2)) return {Meaning::compare, first};
   if (is("hashCode", 1)) return {Meaning::hash, first};
@@ -74,17 +102,27 @@ bool OpaqueSteps::call(Run& run, ExprId at, std::span<const Value> earlier, cons
   operands_.push_back(last);
   const auto operands = std::span(operands_).subspan(callee->first);
   const syntax::Method& m = world_.program()[e.target];
-  if (on_text(run, m, callee->meaning, operands) || on_element(run, at, callee->meaning, operands))
+  if (on_chance(run, m, callee->meaning, operands) ||
+      on_table(run, callee->meaning, location_of(last)) ||
+      on_text(run, m, callee->meaning, operands) || on_element(run, at, callee->meaning, operands))
     return true;
   if (m.is_intrinsic)
     return std::ranges::any_of(operands,
                                [&](const Value& v) { return look_into(run, location_of(v)); });
   const Location receiver = location_of(operands_[0]);
-  if (!run.is_opaque(receiver) || class_of(run, receiver).is_builder) return false;
-  run.give_up(
+  if (!run.is_opaque(receiver)) return false;
+  const bool is_builder = class_of(run, receiver).is_builder;
+  // A builder that is older than the call may be the same object as another one.
+  if (world_.surface().is_trusting() &&
+      (is_builder ? run.element_at(receiver) == run.elements.size()
+                  : class_of(run, receiver).name == classfile::kString))
+    if (auto result = call_on_text(world_, run, m, operands))
+      return finish_step(run, *std::move(result));
+  if (is_builder) return false;
+  return refuse(
+      run,
       class_of(run, receiver).is_value ? Rule::arguments_are_symbolic : Rule::every_writer_runs,
-      fmt::format("calls {} on {}", lower::stem_of_name(m.name), shown(run, receiver)));
-  return true;
+      fmt::format("calls {} on", lower::stem_of_name(m.name)), receiver);
 }
 
 /// Messages and the results of toString would fork on every digit, and hardly any structure reads them.
@@ -97,12 +135,16 @@ bool OpaqueSteps::on_text(Run& run, const syntax::Method& m, Meaning meaning,
                             run.is_opaque(part) ||
                             (part.is_object() && class_of(run, part).is_value);
   if (!runs_no_code) return false;
-  if (meaning == Meaning::text)
-    return finish_step(run, Reference(run.add_opaque(m.result.resolved.of)));
+  has_compared_ |= run.is_opaque(part) && class_of(run, part).name == kElement;
+  if (meaning == Meaning::text) {
+    const Location text = run.add_opaque(m.result.resolved.of);
+    run.texts[text] = text_of(world_, run, operands.back());
+    return finish_step(run, Reference(text));
+  }
   if (!on.is_object() || !class_of(run, on).is_jdks) return false;
   if (meaning == Meaning::print)
     return !run.is_opaque(on) && finish_step(run, blank_of(m.result.resolved));
-  run.config.heap.put(on, FieldSlot(0), semantics::Unread{});
+  append_text(world_, run, on, operands.back());
   return finish_step(run, Reference(on));
 }
 
@@ -111,8 +153,10 @@ bool OpaqueSteps::on_element(Run& run, ExprId at, Meaning meaning,
   const Location a = location_of(operands[0]), b = location_of(operands.back());
   if (meaning == Meaning::other || !a.is_object()) return false;
   if (meaning == Meaning::same) return test(run, a, b, kSame);
+
   if (!run.is_opaque(a) && !(class_of(run, a).is_value && run.is_opaque(b))) return false;
   if (class_of(run, a).is_builder) return false;
+  has_compared_ |= !class_of(run, a).is_value;
   if (meaning == Meaning::equals) return test(run, a, b, kEqual);
   if (meaning == Meaning::compare) return compare(run, at, a, b);
   if (meaning != Meaning::hash && meaning != Meaning::unbox) return false;
@@ -121,16 +165,64 @@ bool OpaqueSteps::on_element(Run& run, ExprId at, Meaning meaning,
       run, n < run.elements.size() ? run.elements[n].hash : run.any_number(world_.terms()));
 }
 
+bool OpaqueSteps::on_table(Run& run, Meaning meaning, Location object) {
+  if (meaning == Meaning::order && has_one_bin_) {
+    run.give_up(Rule::arguments_are_symbolic, "depends on the order of a hash table");
+    return true;
+  }
+  // The caller may pass that object or an equal one, which would not find it.
+  if (meaning == Meaning::bin && has_one_bin_ && object.is_object() && !run.is_opaque(object) &&
+      !class_of(run, object).is_value &&
+      (!class_of(run, object).is_inside ||
+       world_.surface().held().contains(class_of(run, object).name)))
+    return refuse(run, Rule::arguments_are_symbolic, "hashes both elements and", object);
+  if (meaning != Meaning::bin || !object.is_object() ||
+      (!run.is_opaque(object) && !class_of(run, object).is_value))
+    return false;
+  const auto is_unknown = [](const Value& v) {
+    const auto* n = std::get_if<NumberTerm>(&v);
+    return n != nullptr && !n->is_literal();
+  };
+  needs_one_bin_ |=
+      !has_one_bin_ && (run.is_opaque(object) ||
+                        std::ranges::any_of(run.config.heap[object].fields.contents(), is_unknown));
+  return (has_one_bin_ || needs_one_bin_) && finish_step(run, NumberTerm());
+}
+
+/// A Random without a seed is opaque, and returns any number.
+bool OpaqueSteps::on_chance(Run& run, const syntax::Method& m, Meaning meaning,
+                            std::span<const Value> operands) {
+  if (meaning != Meaning::generator && meaning != Meaning::chance) return false;
+  const Location on = location_of(operands[0]);
+  if (meaning == Meaning::generator && class_of(run, on).is_jdks) {
+    run.config.heap.put(on, FieldSlot(0), semantics::Unread{});
+    return finish_step(run, Reference(on));
+  }
+  if (!run.is_opaque(on)) return false;
+  guard::Terms& terms = world_.terms();
+  if (!m.result.resolved.is_number()) return finish_step(run, run.any_truth(terms));
+  const NumberTerm any = run.any_number(terms, semantics::number_type(m.result.resolved.kind));
+  if (const auto* limit = std::get_if<NumberTerm>(&operands.back())) {
+    if (world_.may_hold(run.config.path, !terms.less(NumberTerm(), *limit))) return false;
+    assume(world_, run, !terms.less(any, NumberTerm()));
+    assume(world_, run, terms.less(any, *limit));
+  }
+  return finish_step(run, any);
+}
+
 bool OpaqueSteps::test_class(Run& run, ExprId at, Location object) {
-  if (!run.is_opaque(object)) return false;
-  if (const ClassFacts& c = class_of(run, object); c.is_value || c.is_builder) return false;
   const syntax::Node& node = world_.program()[at].node;
   const auto* cast = std::get_if<syntax::Cast>(&node);
   const ClassId wanted = cast != nullptr ? cast->of : std::get<syntax::InstanceOf>(node).of;
+  // One class stands for all collections of a type.
+  if (std::ranges::count(run.lent, object) > 0 && !class_of(run, object).is_array &&
+      world_.facts(wanted).is_jdks && !is_in_jdk(world_, run))
+    return refuse(run, Rule::arguments_are_symbolic, "depends on the class of", object);
+  if (!run.is_opaque(object)) return false;
+  if (const ClassFacts& c = class_of(run, object); c.is_value || c.is_builder) return false;
   if (cast != nullptr && syntax::is_subclass(world_.program(), run.config.heap[object].of, wanted))
     return finish_step(run, Reference(object));
-  run.give_up(Rule::arguments_are_symbolic, "depends on the class of " + shown(run, object));
-  return true;
+  return refuse(run, Rule::arguments_are_symbolic, "depends on the class of", object);
 }
 
 bool OpaqueSteps::test(Run& run, Location a, Location b, Relation holds) {
@@ -178,18 +270,21 @@ bool OpaqueSteps::decide(Run& run, std::size_t a, std::size_t b,
 
 bool OpaqueSteps::look_into(Run& run, Location object) {
   if (!run.is_opaque(object)) return false;
-  run.give_up(Rule::arguments_are_symbolic, "depends on the contents of " + shown(run, object));
-  return true;
+  return refuse(run, Rule::arguments_are_symbolic, "depends on the contents of", object);
 }
 
 const ClassFacts& OpaqueSteps::class_of(const Run& run, Location object) {
   return world_.facts(run.config.heap[object].of);
 }
 
-std::string OpaqueSteps::shown(const Run& run, Location object) {
+bool OpaqueSteps::refuse(Run& run, Rule rule, std::string_view why, Location object) {
   const ClassFacts& c = class_of(run, object);
-  if (c.is_builder || c.name == classfile::kString) return "a string";
-  return c.name == kElement ? "an element" : "the caller's " + programs::short_name(c.name);
+  std::string name =
+      c.name == kElement ? "an element" : "the caller's " + drivers::short_name(c.name);
+  if (c.is_builder || c.name == classfile::kString) name = "a string";
+  run.give_up(rule, fmt::format("{} {}", why, name));
+  run.looked_into = c.name;
+  return true;
 }
 
 }  // namespace heapsum::closure

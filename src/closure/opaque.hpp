@@ -18,6 +18,12 @@ class OpaqueSteps {
 
   /// The run hands this value to its top frame. Returns false if the machine can take that step.
   bool take(Run& run, const Value& value);
+  /// From now on, hash tables have one bin. That decides only their order of iteration, which becomes an obstacle.
+  void use_one_bin() { has_one_bin_ = true; }
+  /// A table with its real bins has got a key whose hash code is not known.
+  [[nodiscard]] bool needs_one_bin() const { return needs_one_bin_; }
+  /// A step has relied on the contract of equals, hashCode, compareTo or toString.
+  [[nodiscard]] bool has_compared() const { return has_compared_; }
 
  private:
   enum class Meaning : std::uint8_t {
@@ -26,6 +32,10 @@ class OpaqueSteps {
     equals,
     compare,
     hash,
+    bin,
+    order,
+    generator,
+    chance,
     unbox,
     text,
     append,
@@ -36,10 +46,14 @@ class OpaqueSteps {
     std::size_t first = 0;  // operand, among the receiver and the arguments
   };
 
+  static Meaning meaning_in_random(const syntax::Method& m);
   Callee callee_of(syntax::MethodId id);
   bool call(Run& run, ExprId at, std::span<const Value> earlier, const Value& last);
   bool on_text(Run& run, const syntax::Method& m, Meaning meaning, std::span<const Value> operands);
   bool on_element(Run& run, ExprId at, Meaning meaning, std::span<const Value> operands);
+  bool on_table(Run& run, Meaning meaning, Location object);
+  bool on_chance(Run& run, const syntax::Method& m, Meaning meaning,
+                 std::span<const Value> operands);
   bool test_class(Run& run, ExprId at, Location object);
   bool test(Run& run, Location a, Location b, Relation holds);
   bool compare(Run& run, ExprId at, Location a, Location b);
@@ -48,12 +62,14 @@ class OpaqueSteps {
               std::initializer_list<std::pair<Relation, Value>> cases);
   bool look_into(Run& run, Location object);
   const ClassFacts& class_of(const Run& run, Location object);
-  std::string shown(const Run& run, Location object);
+  /// The object is the obstacle of the run. Its name completes the sentence.
+  bool refuse(Run& run, Rule rule, std::string_view why, Location object);
 
   World& world_;
   std::vector<Run>& forks_;
   std::vector<std::optional<Callee>> callees_{};  // by method
   std::vector<Value> operands_{};
+  bool has_compared_ = false, has_one_bin_ = false, needs_one_bin_ = false;
 };
 
 }  // namespace heapsum::closure

@@ -8,6 +8,7 @@ namespace heapsum::closure {
 namespace {
 
 constexpr std::ptrdiff_t kMostReferences = 6;
+constexpr std::size_t kMostCombinations = 20'000;
 
 bool has_too_many_references(const Member& member) {
   return std::ranges::count_if(member.callable.operands,
@@ -16,68 +17,158 @@ bool has_too_many_references(const Member& member) {
 
 }  // namespace
 
-std::vector<std::vector<From>> operands_of(World& world, const Surface& surface,
-                                           const Member& member, const Start& start) {
+std::vector<From> Operands::choices(const Member& member, std::size_t operand, const Start& start) {
+  const std::string& type = member.callable.operands[operand];
+  const bool is_receiver = member.callable.has_receiver() && operand == 0;
+  std::vector<From> all;
+  for (std::size_t n = 0; n < start.held.size(); ++n) {
+    if (start.held[n].is_null()) continue;
+    const std::string& name = world_.facts(start.run.config.heap[start.held[n]].of).name;
+    if (is_receiver ? name == member.receiver && n != 1 : surface_.takes(type, name))
+      all.push_back({From::Kind::held, n});
+  }
+  if (is_receiver || !member.invariant.empty()) return all;
+  if (member.makers.contains(operand) &&
+      (type.starts_with('[') || opened_.contains(class_in(type))))
+    add_made(member.makers.at(operand), all);
+  else if (!type.starts_with('[') && !surface_.is_built_inside(class_in(type)))
+    all.push_back({From::Kind::any});
+  if (type.size() > 1) all.push_back({From::Kind::null});
+  return all;
+}
+
+void Operands::add_made(const std::vector<std::size_t>& makers, std::vector<From>& to) const {
+  for (const std::size_t n : makers) {
+    const std::vector<std::string>& parts = surface_.makers()[n].operands;
+    const std::size_t references = !parts.empty() && parts[0].size() > 1 ? parts.size() : 0;
+    for (unsigned nulls = 0; nulls < 1U << references; ++nulls)
+      to.push_back({From::Kind::made, n, nulls});
+  }
+}
+
+std::vector<std::vector<From>> Operands::of(const Member& member, const Start& start) {
   if (has_too_many_references(member)) return {};
   std::vector<std::vector<From>> all(1);
-  for (const std::string& type : member.callable.operands) {
-    const bool is_receiver = member.callable.has_receiver() && all[0].empty();
-    std::vector<From> choices;
-    for (const From from : kAllKept) {
-      const Location l = start.held.at(static_cast<std::size_t>(from));
-      if (l.is_null()) continue;
-      const std::string& name = world.facts(start.run.config.heap[l].of).name;
-      if (is_receiver ? name == member.receiver && from != From::second : surface.takes(type, name))
-        choices.push_back(from);
+  for (std::size_t n = 0; n < member.callable.operands.size(); ++n) {
+    const std::vector<From> next = choices(member, n, start);
+    if (all.size() * next.size() > kMostCombinations) {
+      crowded_.insert(&member);
+      return {};
     }
-    if (!is_receiver && !type.starts_with('[') && !surface.is_built_inside(class_in(type)))
-      choices.push_back(From::any);
-    if (!is_receiver && type.size() > 1) choices.push_back(From::null);
-    if (choices.empty()) return {};
     for (const std::vector<From>& earlier : std::exchange(all, {}))
-      for (const From from : choices) all.emplace_back(earlier).push_back(from);
+      for (const From from : next) all.emplace_back(earlier).push_back(from);
   }
   return all;
 }
 
-std::optional<Obstacle> lack_of_operands(const Surface& surface, const std::string& owner,
-                                         const Member& member) {
+std::optional<Obstacle> Operands::lack(const std::string& owner, const Member& member,
+                                       const std::set<std::string>& attached) const {
   std::size_t instances = 0, handles = 0;
-  for (const std::string& type : member.callable.operands) {
-    if (type.starts_with('[')) return Obstacle{Rule::every_writer_runs, {}, "takes an array"};
-    const bool is_receiver = member.callable.has_receiver() && instances + handles == 0;
+  for (std::size_t n = 0; n < member.callable.operands.size(); ++n) {
+    const std::string& type = member.callable.operands[n];
+    if (type.starts_with('[') && !member.makers.contains(n))
+      return Obstacle{Rule::every_writer_runs,
+                      {},
+                      "takes an array of arrays, or of the structure's own objects"};
+    const bool is_receiver = member.callable.has_receiver() && n == 0;
     const std::string name = is_receiver ? member.receiver : class_in(type);
-    const auto fits = [&](const std::string& held) { return surface.takes(type, held); };
-    if (is_receiver || (surface.is_built_inside(name) && std::ranges::any_of(surface.held(), fits)))
-      ++(surface.api().hierarchy().is_below(name, owner) ? instances : handles);
+    const auto fits = [&](const std::string& held) { return surface_.takes(type, held); };
+    if (!is_receiver &&
+        !(surface_.is_built_inside(name) && std::ranges::any_of(surface_.held(), fits)))
+      continue;
+    if (surface_.api().hierarchy().is_below(name, owner))
+      ++instances;
+    else if (!attached.contains(name))
+      ++handles;
   }
-  if (instances <= 2 && handles <= 1 && !has_too_many_references(member)) return {};
+  if (instances <= 2 && handles <= 1 && !has_too_many_references(member) &&
+      !crowded_.contains(&member))
+    return {};
   return Obstacle{Rule::held_objects_are_state, {}, "needs more objects than a state holds"};
 }
 
-std::vector<Value> values_of(World& world, ExprId item, const std::vector<From>& operands,
-                             Start& start) {
-  const syntax::Program& program = world.program();
-  const syntax::Method& callee = program[std::get<syntax::Invoke>(program[item].node).target];
-  Run& run = start.run;
-  std::vector<Value> all;
-  for (const From from : operands) {
-    const syntax::Type type = callee.parameters[all.size()].type.resolved;
-    if (from == From::null) {
-      all.emplace_back(Reference());
-    } else if (from != From::any) {
-      all.emplace_back(Reference(start.held.at(static_cast<std::size_t>(from))));
-    } else if (type.is_number()) {
-      all.emplace_back(run.any_number(world.terms(), semantics::number_type(type.kind)));
-    } else if (type.is_reference()) {
-      run.elements.push_back({run.add_opaque(type.of), run.any_number(world.terms())});
-      run.relations.add();
-      all.emplace_back(Reference(run.elements.back().at));
-    } else {
-      all.emplace_back(run.any_truth(world.terms()));
-    }
+Oddity Operands::oddity(const Member& member, const std::vector<From>& operands) const {
+  Oddity most = member.is_internal ? Oddity::odd : Oddity::none;
+  for (std::size_t n = 0; n < operands.size(); ++n) {
+    if (operands[n].kind != From::Kind::null && operands[n].nulls == 0) continue;
+    const std::string type = class_in(member.callable.operands[n]);
+    const bool is_container =
+        type.empty() || (opened_.contains(type) && member.makers.contains(n) &&
+                         surface_.makers()[member.makers.at(n).front()].is_container());
+    const auto fits = [&](const std::string& held) {
+      return surface_.takes(member.callable.operands[n], held);
+    };
+    const bool is_element =
+        operands[n].nulls != 0 || (!is_container && !surface_.is_built_inside(type) &&
+                                   std::ranges::none_of(surface_.held(), fits));
+    most =
+        std::max(most, is_element && surface_.is_trusting() ? Oddity::null_element : Oddity::odd);
   }
-  return all;
+  return most;
+}
+
+bool Operands::open(const std::string& of_class) {
+  const auto makes_it = [&](const drivers::Callable& maker) {
+    return class_in(maker.result) == of_class;
+  };
+  return !of_class.empty() && std::ranges::any_of(surface_.makers(), makes_it) &&
+         opened_.insert(of_class).second;
+}
+
+Value Operands::new_value(Run& run, ExprId item, std::size_t operand, From from) {
+  if (from.kind == From::Kind::null) return Reference();
+  const syntax::Program& program = world_.program();
+  const syntax::Method& callee = program[std::get<syntax::Invoke>(program[item].node).target];
+  const syntax::Type type = callee.parameters[operand].type.resolved;
+  if (type.is_number()) return run.any_number(world_.terms(), semantics::number_type(type.kind));
+  if (!type.is_reference()) return run.any_truth(world_.terms());
+  run.elements.push_back({run.add_opaque(type.of), run.any_number(world_.terms())});
+  run.relations.add();
+  return Reference(run.elements.back().at);
+}
+
+/// A collection that refuses its elements is no argument.
+void Operands::make(Prepared before, From from, std::vector<Prepared>& into) {
+  const drivers::Callable& maker = surface_.makers()[from.index];
+  const auto item = world_.item(surface_.members().size() + from.index);
+  if (!item)
+    before.run.give_up(Rule::every_writer_runs, "takes an argument that no driver can make");
+  if (!item || before.run.obstacle) return into.push_back(std::move(before));
+  std::vector<Value> parts;
+  while (parts.size() < maker.operands.size())
+    parts.push_back(new_value(before.run, *item, parts.size(), from.part(parts.size())));
+  for (Run& run : paths_.of_call(std::move(before.run), *item, std::move(parts))) {
+    if (!run.obstacle && run.config.outcome().kind != semantics::OutcomeKind::returned) continue;
+    const Value made = run.obstacle ? Value(Reference()) : run.config.outcome().value;
+    if (maker.is_container()) run.lent.push_back(location_of(made));
+    into.emplace_back(Prepared{std::move(run), before.values}).values.push_back(made);
+  }
+}
+
+std::vector<Run> Operands::call(ExprId item, const std::vector<From>& operands,
+                                const Start& start) {
+  std::vector<Prepared> all;
+  all.push_back({start.run});
+  all[0].run.is_unbounded = std::ranges::all_of(operands, [](From from) {
+    return from.kind == From::Kind::any || from.kind == From::Kind::null;
+  });
+  for (std::size_t n = 0; n < operands.size(); ++n) {
+    const From from = operands[n];
+    if (from.kind == From::Kind::made)
+      for (Prepared& one : std::exchange(all, {})) make(std::move(one), from, all);
+    else
+      for (auto& [run, values] : all)
+        values.push_back(from.kind == From::Kind::held ? Reference(start.held[from.index])
+                                                       : new_value(run, item, n, from));
+  }
+  std::vector<Run> ends;
+  for (auto& [run, values] : all)
+    if (run.obstacle)
+      ends.push_back(std::move(run));
+    else
+      std::ranges::move(paths_.of_call(std::move(run), item, std::move(values)),
+                        std::back_inserter(ends));
+  return ends;
 }
 
 }  // namespace heapsum::closure

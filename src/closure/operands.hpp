@@ -3,19 +3,43 @@
 #pragma once
 
 #include "frontier.hpp"
+#include "paths.hpp"
 
 namespace heapsum::closure {
 
-/// Returns each combination of a receiver and arguments. Only the first instance is a receiver, since the two can be swapped.
-std::vector<std::vector<From>> operands_of(World& world, const Surface& surface,
-                                           const Member& member, const Start& start);
+class Operands {
+ public:
+  Operands(World& world, Paths& paths) : world_(world), paths_(paths) {}
 
-/// Returns why these combinations do not cover all calls of the member; none if they do.
-std::optional<Obstacle> lack_of_operands(const Surface& surface, const std::string& owner,
-                                         const Member& member);
+  /// Returns each combination of a receiver and arguments. The second instance is no receiver, since the two can be swapped.
+  std::vector<std::vector<From>> of(const Member& member, const Start& start);
+  /// Returns why these combinations do not cover all calls of the member; none if they do. The structure has reached handles of
+  /// the classes in `attached`.
+  [[nodiscard]] std::optional<Obstacle> lack(const std::string& owner, const Member& member,
+                                             const std::set<std::string>& attached) const;
+  [[nodiscard]] Oddity oddity(const Member& member, const std::vector<From>& operands) const;
+  /// An argument stays opaque until code looks into one of its class. Returns whether makers replace these from now on.
+  bool open(const std::string& of_class);
 
-/// Adds the symbols and elements for an item of the menu to the run.
-std::vector<Value> values_of(World& world, ExprId item, const std::vector<From>& operands,
-                             Start& start);
+  /// Makes the operands, and returns the paths of the call of an item of the menu.
+  std::vector<Run> call(ExprId item, const std::vector<From>& operands, const Start& start);
+
+ private:
+  struct Prepared {
+    Run run;
+    std::vector<Value> values{};
+  };
+
+  std::vector<From> choices(const Member& member, std::size_t operand, const Start& start);
+  void add_made(const std::vector<std::size_t>& makers, std::vector<From>& to) const;
+  Value new_value(Run& run, ExprId item, std::size_t operand, From from);
+  void make(Prepared before, From from, std::vector<Prepared>& into);
+
+  World& world_;
+  Paths& paths_;
+  const Surface& surface_ = world_.surface();
+  std::set<std::string> opened_{};
+  std::set<const Member*> crowded_{};  // they had too many combinations
+};
 
 }  // namespace heapsum::closure

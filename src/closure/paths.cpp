@@ -23,16 +23,6 @@ std::optional<FieldSlot> static_field_in(const syntax::Node& node) {
   return {};
 }
 
-/// The declarations around a body have the line of its last instruction, so they do not show that a line ran.
-bool is_operation(const syntax::Node& node) {
-  using namespace syntax;
-  const auto is_one_of = [&]<typename... Kinds>() {
-    return (std::holds_alternative<Kinds>(node) || ...);
-  };
-  return is_one_of.operator()<ReadField, WriteField, ReadElement, WriteElement, NewArray, Invoke,
-                              Cast, Throw, Assert, Arithmetic, Compare, Equal>();
-}
-
 /// Returns the call of the innermost class initializer that runs, or null.
 const PopTo* initialiser_in(const syntax::Program& program, const semantics::Config& c) {
   return std::get_if<PopTo>(c.kont.newest_where([&](const semantics::Frame& k) {
@@ -63,6 +53,7 @@ std::vector<Run> Paths::of_call(Run from, ExprId item, std::vector<Value> operan
       step(run);
       if (n % kStepsInTurn != 0 || world_.work() < most) continue;
       run.give_up(Rule::only_size_cuts, "takes too much work for one call");
+      run.is_endless = true;
       pending_.clear();
     }
     if (!run.obstacle) judge_end(run);
@@ -89,13 +80,45 @@ void Paths::step(Run& run) {
       note_throw(side, *thrown);
   };
   const auto* result = std::get_if<semantics::Return>(&c.control);
-  if (result == nullptr || c.kont.empty() || !opaque_.take(run, result->value))
+  if (result == nullptr || c.kont.empty() ||
+      !(opaque_.take(run, result->value) || choose_length(run, result->value)))
     world_.machine().step(c, forks_);
   for (; !forks_.empty(); forks_.pop_back()) {
     pending_.emplace_back(run).config = std::move(forks_.back());
     note(pending_.back());
   }
   note(run);
+}
+
+/// A state has no array of unknown length. Returns false if the machine is to take the step.
+bool Paths::choose_length(Run& run, const Value& value) {
+  const auto* k = std::get_if<semantics::OperandOf>(&run.config.kont.top());
+  const auto* length = std::get_if<NumberTerm>(&value);
+  if (k == nullptr || length == nullptr || length->is_literal() ||
+      !world_.surface().is_trusting() ||
+      !std::holds_alternative<syntax::NewArray>(world_.program()[k->at].node))
+    return false;
+  guard::Terms& terms = world_.terms();
+  std::vector<semantics::Config> sides;
+  bool has_array = false;
+  for (int n = -1; n <= kChosenLength; ++n) {
+    const Formula holds =
+        n < 0 ? terms.less(*length, NumberTerm()) : terms.equal(*length, NumberTerm::literal(n));
+    if (holds.is_false()) continue;
+    const guard::Verdict found = world_.machine().oracle().ask(run.config.path, holds);
+    if (found.answer == guard::Answer::unsat) continue;
+    if (found.answer != guard::Answer::sat) return false;
+    sides.emplace_back(run.config).path = run.config.path.with(holds, found.model);
+    sides.back().yields(NumberTerm::literal(n));
+    has_array = n >= 0;
+  }
+  if (!has_array) return false;
+  has_cut_lengths_ |=
+      world_.may_hold(run.config.path, terms.less(NumberTerm::literal(kChosenLength), *length));
+  if (has_cut_lengths_) coverage_.bound_all_calls();
+  forks_ = std::move(sides);
+  run.config.ends({.kind = OutcomeKind::infeasible});
+  return true;
 }
 
 /// The objects of the JDK's initializers become constants, which no state counts anyway.
@@ -108,17 +131,18 @@ void Paths::note_allocation(Run& run, ClassId of) {
 
 void Paths::note_expression(Run& run, ExprId at) {
   const syntax::Program& program = world_.program();
-  if (at.index() >= is_noted_.size()) is_noted_.resize(program.exprs.size());
-  if (is_noted_[at.index()]) return;
-  if (const auto slot = static_field_in(program[at].node); slot && world_.facts(*slot).is_exposed)
+  if (const auto* call =
+          run.config.kont.empty() ? nullptr : std::get_if<PopTo>(&run.config.kont.top());
+      call != nullptr && program[call->callee].body == at)
+    coverage_.enter(run, call->callee);
+  if (coverage_.has(at)) return;
+  const auto slot = static_field_in(program[at].node);
+  if (slot && world_.facts(*slot).can_change) coverage_.bound_all_calls();
+  if (slot && world_.facts(*slot).is_exposed)
     return run.give_up(Rule::every_writer_runs,
                        fmt::format("uses the static field {}, which other code can change",
                                    world_.facts(*slot).name));
-  is_noted_[at.index()] = true;
-  const auto* call = std::get_if<PopTo>(run.config.kont.newest_where(
-      [](const semantics::Frame& k) { return std::holds_alternative<PopTo>(k); }));
-  if (call != nullptr && is_operation(program[at].node))
-    lines_.insert({world_.facts(program[call->callee].owner).name, world_.line_of(at)});
+  coverage_.add(run, at);
 }
 
 /// A run-time error gets its object where it is caught, which is the next one that the run allocates.
@@ -150,9 +174,17 @@ void Paths::judge_end(Run& run) {
     return run.give_up(Rule::only_size_cuts, "has a branch that the solver did not decide");
   if (end.kind == OutcomeKind::returned || end.kind == OutcomeKind::infeasible) return;
   if (end.kind == OutcomeKind::unsupported) return stop("reaches unsupported code");
+  run.is_endless = end.kind == OutcomeKind::cut && end.bound != semantics::Bound::lengths;
   if (end.kind == OutcomeKind::cut)
     return stop(end.bound == semantics::Bound::lengths ? "allocates an array of unbounded length"
                                                        : "loops or recurses for too long");
+  // A failed assertion ends the path on the spot. Without a handler, that is the state which the caller gets.
+  const auto is_handler = [](const semantics::Frame& k) {
+    return std::holds_alternative<semantics::TryOf>(k);
+  };
+  if (end.kind == OutcomeKind::assertion_failure && !c.kont.empty() &&
+      c.kont.newest_where(is_handler) == nullptr)
+    return note_throw(run, {end.kind, end.where});
   if (end.kind == OutcomeKind::excluded || !c.kont.empty() || run.raises.empty())
     stop("ends at an assumption or a contract");
 }

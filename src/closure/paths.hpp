@@ -5,6 +5,7 @@
 #include <set>
 #include <vector>
 
+#include "coverage.hpp"
 #include "opaque.hpp"
 
 namespace heapsum::closure {
@@ -17,10 +18,15 @@ class Paths {
   std::vector<Run> of_call(Run from, ExprId item, std::vector<Value> operands);
   /// The run has thrown. `is_users` of the frames is left to the caller.
   report::Cause cause_of(const Run& run);
-  [[nodiscard]] const std::set<Line>& lines() const { return lines_; }
+  [[nodiscard]] const CodeCoverage& coverage() const { return coverage_; }
+  OpaqueSteps& opaque() { return opaque_; }
+  [[nodiscard]] const OpaqueSteps& opaque() const { return opaque_; }
+  /// A path was left out because it allocates more than kChosenLength elements.
+  [[nodiscard]] bool has_cut_lengths() const { return has_cut_lengths_; }
 
  private:
   void step(Run& run);
+  bool choose_length(Run& run, const Value& value);
   void note_allocation(Run& run, ClassId of);
   void note_expression(Run& run, ExprId at);
   void note_throw(Run& run, const semantics::Thrown& thrown);
@@ -30,8 +36,8 @@ class Paths {
   std::vector<Run> pending_{};
   std::vector<semantics::Config> forks_{};
   OpaqueSteps opaque_{world_, pending_};
-  std::vector<bool> is_noted_{};  // by expression
-  std::set<Line> lines_{};
+  CodeCoverage coverage_{world_};
+  bool has_cut_lengths_ = false;
 };
 
 }  // namespace heapsum::closure

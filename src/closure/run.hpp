@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -12,9 +13,10 @@
 
 namespace heapsum::closure {
 
-/// The objects that the caller keeps: two instances, and one other returned object.
-using Held = std::array<Location, 3>;
-inline constexpr std::size_t kHandle = 2;
+/// The objects that the caller keeps: two instances and one detached handle, each of which may be null. Then follow all further
+/// objects that were handed out, and that these or the static fields still reach.
+using Held = std::vector<Location>;
+inline constexpr std::size_t kHandle = 2, kRoots = 3;
 
 /// The first throw of an exception.
 struct Raise {
@@ -30,6 +32,13 @@ struct Run {
     NumberTerm hash;
   };
 
+  /// The length of an opaque string or builder.
+  struct Text {
+    std::int32_t least = 0;
+    bool is_exact = false;
+    std::optional<NumberTerm> length{};  // once the code has asked for it
+  };
+
   semantics::Config config;
   std::vector<Element> elements{};
   Relations relations{};  // of the elements
@@ -38,6 +47,11 @@ struct Run {
   std::vector<Raise> raises{};
   World::Tables tables{};              // that the initializers have allocated in this run
   std::optional<Obstacle> obstacle{};  // it ends the path
+  std::string looked_into{};           // the class of the opaque object that is the obstacle
+  bool is_endless = false;             // the obstacle is a loop or a recursion that was cut
+  std::vector<Location> lent{};        // the arrays and collections among the arguments
+  std::map<Location, Text> texts{};
+  bool is_unbounded = false;  // the call has no operand that the bounds limit
 
   NumberTerm any_number(guard::Terms& terms, guard::NumberType type = guard::NumberType::int32) {
     return terms.symbol(guard::NumberSymbol(symbols++), type);

@@ -1,241 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0
-// The fixpoint. It starts again whenever it learns that callers can hold one more class, or that a field is a counter.
-#include <heapsum/closure/closure.hpp>
-
-#include <new>
+// The fixpoint. It starts again whenever it learns that callers can hold one more class, that a field is a counter, or that the
+// code looks into an argument.
+#include "search.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
-#include <heapsum/lower/origin.hpp>
-#include <heapsum/programs/sequence_driver.hpp>
-
-#include "failures.hpp"
-#include "operands.hpp"
-#include "paths.hpp"
-#include "results.hpp"
+#include "audit.hpp"
 
 namespace heapsum::closure {
-
 namespace {
 
-/// A member with an obstacle runs on, for the sake of its other paths, until such calls have taken so much work.
-constexpr task::Work kMostWorkInVain = 100'000;
+/// Below this work, --inputs built raises the bound although all lines have run. It gives that up at twice as much.
+constexpr task::Work kCheapSearch = 400'000;
+/// A bug leaves broken states, of which there are very many.
+constexpr task::Work kWorkAfterBug = 1'500'000;
 
-/// What the searches for one request share.
-struct Shared {
-  const Request& request;
-  Failures failures;
-  std::set<std::string> held;  // classes
-  task::Work work = 0;         // of the earlier searches
-};
-
-/// The heaps share each object until it is written.
-bool has_written(const Heap& before, const Heap& after) {
-  for (std::size_t n = 0; n < before.made_count(); ++n)
-    if (&before[Location::made(n)] != &after[Location::made(n)]) return true;
-  return &before[kStatics] != &after[kStatics];
+std::string first_few(const std::set<std::string>& names) {
+  constexpr std::ptrdiff_t kFew = 2;
+  const std::ptrdiff_t shown = std::ssize(names) <= kFew + 1 ? std::ssize(names) : kFew;
+  return fmt::format(
+      "{}{}", fmt::join(names.begin(), std::next(names.begin(), shown), ", "),
+      shown < std::ssize(names) ? fmt::format(" and {} more", std::ssize(names) - shown) : "");
 }
 
-class Search {
- public:
-  Search(Shared& shared, const Surface& surface, std::shared_ptr<const programs::Target> menu)
-      : shared_(shared), surface_(surface), world_(surface, std::move(menu), request_.budget) {}
-
-  /// The evidence is void if the held classes have grown.
-  Evidence evidence() && {
-    for (const Obstacle& obstacle : surface_.obstacles()) note(obstacle);
-    for (const Member& m : surface_.members())
-      if (const auto lack = lack_of_operands(surface_, request_.owner, m)) note(m, *lack);
-    do {
-      explore();
-    } while (std::exchange(has_new_counter_, false));
-    found_.has_writable_fields = surface_.has_writable_fields(request_.owner);
-    found_.states = frontier_.size();
-    found_.lines = paths_.lines();
-    found_.work = shared_.work += world_.work();
-    return std::move(found_);
-  }
-
- private:
-  void explore() {
-    frontier_ = {};
-    frontier_.add(states_.after({world_.start()}, {}), {});
-    found_.nodes = 0;
-    while (const auto state = frontier_.next()) {
-      found_.nodes = std::min(std::max(found_.nodes + 1, frontier_[*state].rank()) - 1, kNodes);
-      expand(*state);
-      if (has_new_counter_ || shared_.held.size() > classes_) return;
-      if (const std::string_view why = reason_to_stop(); !why.empty())
-        return note(
-            {Rule::only_size_cuts, "some states", fmt::format("are unexplored, because {}", why)});
-    }
-    found_.nodes = kNodes;
-  }
-
-  /// Once there is a reason, it stays.
-  std::string_view reason_to_stop() {
-    if (shared_.failures.are_suspects_confirmed())
-      stop_ = "calls had reached every failure";
-    else if (shared_.work + shared_.failures.work() + world_.work() > request_.most_work)
-      stop_ = "the search reached its limit on work";
-    else if (request_.budget.is_over())
-      stop_ = "the search reached the limit on time or memory";
-    return stop_;
-  }
-
-  void enter(std::size_t state) {
-    start_ = states_.start_in(*frontier_[state].form, frontier_[state].facts);
-  }
-
-  void expand(std::size_t state) {
-    using enum From;
-    enter(state);
-    if (start_.run.obstacle) return found_.obstacles.push_back(*start_.run.obstacle);
-    for (const Member& m : surface_.members()) {
-      if (!is_due(m)) continue;
-      for (std::vector<From>& operands : operands_of(world_, surface_, m, start_))
-        if (reason_to_stop().empty()) call({state, &m, std::move(operands)});
-    }
-    const auto keep = [&](Kept kept) { add(start_.run, {.state = state, .kept = kept}); };
-    if (!start_.held[0].is_null()) keep({second, null, handle});
-    if (!start_.held[1].is_null()) keep({second, first, handle});
-    if (!start_.held[kHandle].is_null()) keep({first, second, null});
-  }
-
-  bool is_due(const Member& m) {
-    if (m.is_observer && !request_.methods.contains(m.method)) return false;
-    if (are_apart_ && !m.callable.has_receiver() && start_.held != Held{}) return false;
-    return in_vain_[&m] < kMostWorkInVain;
-  }
-
-  void call(const Move& move) {
-    const Member& m = *move.member;
-    const auto item = world_.item(static_cast<std::size_t>(&m - surface_.members().data()));
-    if (!item) return note(m, {Rule::every_writer_runs, {}, "cannot be called by a driver"});
-    found_.called.insert(m.method);
-    const task::Work before = world_.work();
-    std::vector<Run> ends;
-    do {
-      if (!reason_to_stop().empty()) return;
-      if (!ends.empty()) enter(move.state);
-      Start from = start_;
-      std::vector<Value> values = values_of(world_, *item, move.operands, from);
-      ends = paths_.of_call(std::move(from.run), *item, std::move(values));
-    } while (std::ranges::any_of(ends, [&](Run& run) { return has_new_constants(run); }));
-    if (std::ranges::any_of(ends, [](const Run& run) { return run.obstacle.has_value(); }))
-      in_vain_[&m] += world_.work() - before;
-    for (const Run& run : ends)
-      if (run.obstacle)
-        note(m, *run.obstacle);
-      else if (reason_to_stop().empty())
-        go_on(run, move);
-  }
-
-  bool has_new_constants(Run& run) {
-    if (run.obstacle) return false;
-    const Constants::Change change = constants_.absorb(start_.run.config.heap, run.config.heap);
-    if (change == Constants::Change::other)
-      run.give_up(Rule::held_objects_are_state, "changes static state of the JDK");
-    return change == Constants::Change::first_use;
-  }
-
-  void go_on(const Run& run, Move move) {
-    move.throws = run.config.outcome().kind != semantics::OutcomeKind::returned;
-    if (move.throws) shared_.failures.add(paths_.cause_of(run), move, frontier_);
-    if (has_written(start_.run.config.heap, run.config.heap)) add(run, move);
-    const Location result = move.throws ? run.raises.back().thrown.object.location()
-                                        : location_of(run.config.outcome().value);
-    if (std::ranges::count(start_.held, result) == 0 &&
-        leads_inside(world_, constants_, run, start_.held, result))
-      hold(run, std::move(move), result);
-  }
-
-  void hold(const Run& run, Move move, Location object) {
-    using enum From;
-    const ClassFacts& of = world_.facts(run.config.heap[object].of);
-    if (move.throws || of.is_jdks || of.is_lambda) {
-      const std::string holder =
-          of.is_lambda ? "a lambda" : "an object of class " + programs::short_name(of.name);
-      return note(*move.member,
-                  {Rule::held_objects_are_state,
-                   {},
-                   "hands out a part of the state in " + (of.is_array ? "an array" : holder)});
-    }
-    if (!shared_.held.contains(of.name)) {
-      if (!inert_.contains(of.name))
-        (of.is_inside && surface_.is_inert(of.name) ? inert_ : shared_.held).insert(of.name);
-      return;
-    }
-    const auto keep = [&](Kept kept) {
-      move.kept = kept;
-      add(run, move, object);
-    };
-    if (!surface_.api().hierarchy().is_below(of.name, request_.owner))
-      return keep({first, second, result});
-    keep({result, second, handle});
-    if (!start_.held[0].is_null()) keep({first, result, handle});
-  }
-
-  void add(const Run& run, const Move& move, Location result = {}) {
-    const std::array objects{start_.held[0], start_.held[1], start_.held[2], result, Location()};
-    Held held;
-    std::ranges::transform(move.kept, held.begin(),
-                           [&](From from) { return objects.at(static_cast<std::size_t>(from)); });
-    State state = states_.after(run, held);
-    if (state.size > kNodes) {
-      found_.bounded.insert(programs::short_name(world_.facts(state.largest).name));
-    } else if (!state.flaw.empty()) {
-      note({Rule::only_size_cuts, "a state", std::string(state.flaw)});
-    } else if (const Frontier::Found* added = frontier_.add(std::move(state), move)) {
-      if (const auto field = states_.find_counter(*added->form)) note_counter(*field);
-    }
-  }
-
-  void note_counter(FieldOf field) {
-    has_new_counter_ = true;
-    const auto [of, slot] = field;
-    found_.counters.insert(
-        world_.facts(of).is_array
-            ? "elements of arrays"
-            : lower::origin_of(world_.program(), world_.names(), of, FieldSlot(slot)).name);
-  }
-
-  void note(const Member& m, Obstacle obstacle) {
-    obstacle.what = m.shown();
-    if (m.is_observer) obstacle.only_for = m.method;
-    note(std::move(obstacle));
-  }
-
-  void note(Obstacle obstacle) {
-    if (std::ranges::none_of(found_.obstacles, [&](const Obstacle& known) {
-          return known.what == obstacle.what && known.only_for == obstacle.only_for;
-        }))
-      found_.obstacles.push_back(std::move(obstacle));
-  }
-
-  Shared& shared_;
-  const Request& request_ = shared_.request;
-  const Surface& surface_;
-  const std::size_t classes_ = shared_.held.size();
-  const bool are_apart_ = surface_.keeps_objects_apart();
-  World world_;
-  Constants constants_{world_};
-  States states_{world_, constants_};
-  Paths paths_{world_};
-  Frontier frontier_{};
-  Start start_{{world_.start()}};  // of the state that is being expanded
-  std::map<const Member*, task::Work> in_vain_{};
-  std::set<std::string> inert_{};
-  bool has_new_counter_ = false;
-  std::string_view stop_{};
-  Evidence found_{request_.owner};
-};
-
-Evidence search_once(programs::Api& api, const programs::Drivers& drivers, Shared& shared) try {
-  const Surface surface(api, shared.held);
-  std::vector<programs::Callable> items;
+Evidence search_once(programs::Api& api, const drivers::Drivers& drivers, Shared& shared) try {
+  const Surface surface(api, shared.request, shared.held);
+  std::vector<drivers::Callable> items;
   for (const Member& m : surface.members()) items.push_back(m.callable);
-  if (const auto menu = programs::menu_driver(api, shared.request.owner, items))
+  items.insert(items.end(), surface.makers().begin(), surface.makers().end());
+  if (const auto menu = drivers::menu_driver(api, shared.request.owner, items))
     return Search(shared, surface, drivers.target(*menu)).evidence();
   return {.owner = shared.request.owner,
           .obstacles = {{Rule::every_writer_runs, {}, "the members do not fit into a driver"}}};
@@ -246,13 +40,142 @@ Evidence search_once(programs::Api& api, const programs::Drivers& drivers, Share
 
 }  // namespace
 
-Evidence close(programs::Api& api, const programs::Drivers& drivers, const Request& request) {
+Evidence Search::evidence() && {
+  for (const Obstacle& obstacle : surface_.obstacles()) note(obstacle);
+  if (shared_.has_one_bin) paths_.opaque().use_one_bin();
+  Evidence all;
+  do {
+    all = explore();
+  } while (std::exchange(must_restart_, false));
+  if (std::ranges::count(all.obstacles, nullptr, &Obstacle::only_for) == 0)
+    std::ranges::move(omissions(surface_, all, bounded_), std::back_inserter(all.obstacles));
+  shared_.has_one_bin |= paths_.opaque().needs_one_bin();
+  all.has_writable_fields = surface_.has_writable_fields(request_.owner);
+  all.work = shared_.work += world_.work();
+  return all;
+}
+
+/// Returns the evidence of the highest bound at which the search has ended without an obstacle.
+Evidence Search::explore() {
+  frontier_ = {};
+  at_bound_.clear();
+  bound_ = kNodes;
+  found_.nodes = 0;
+  frontier_.add(states_.after({world_.start()}, Held(kRoots), bound_), {});
+  if (!drain() && !stop_.empty())
+    note({Rule::only_size_cuts, "some states", fmt::format("are unexplored, because {}", stop_)});
+  if (is_void() && stop_.empty()) return found_;
+  Evidence ended = so_far();
+  while (request_.aim != Aim::labels && bound_ < kMostNodes && !at_bound_.empty() &&
+         !has_obstacle()) {
+    const bool is_needed = has_unreached_lines();
+    if (!is_needed && (!surface_.is_trusting() || work() > kCheapSearch)) break;
+    if (!is_needed) most_work_ = std::min(most_work_, 2 * kCheapSearch);
+    ++bound_;
+    for (const std::size_t state : std::exchange(at_bound_, {})) frontier_.reopen(state);
+    if (!drain() || has_obstacle()) break;
+    ended = so_far();
+  }
+  must_restart_ = false;
+  return ended;
+}
+
+bool Search::drain() {
+  while (const auto state = frontier_.next()) {
+    found_.nodes = std::min(std::max(found_.nodes + 1, frontier_[*state].rank()) - 1, bound_);
+    expand(*state);
+    if (is_void() || !reason_to_stop().empty()) return false;
+  }
+  found_.nodes = bound_;
+  return true;
+}
+
+bool Search::has_obstacle() const {
+  return std::ranges::count(found_.obstacles, nullptr, &Obstacle::only_for) > 0;
+}
+
+bool Search::has_unreached_lines() const {
+  const CodeCoverage& code = paths_.coverage();
+  return (found_.obstacles.empty() && !code.unreached().empty()) ||
+         std::ranges::any_of(request_.suspects,
+                             [&](const Site& site) { return !code.lines().contains(site.line); });
+}
+
+Evidence Search::so_far() {
+  for (const Member& m : surface_.members())
+    if (const auto lack = operands_.lack(request_.owner, m, attached_)) note(m, *lack);
+  Evidence all = found_;
+  all.states = frontier_.size();
+  all.lines = paths_.coverage().lines();
+  if (surface_.is_trusting()) add_grounds(all);
+  if (has_obstacle()) return all;
+  std::ranges::move(paths_.coverage().unreached(), std::back_inserter(all.obstacles));
+  for (const Member& m : surface_.members())
+    if (surface_.is_trusting() && m.method != nullptr && !all.called.contains(m.method))
+      all.obstacles.push_back({Rule::only_size_cuts, m.shown(),
+                               "never ran, because no public calls build an object for it"});
+  for (const auto& [m, thrown] : only_throwing_)
+    if (surface_.is_trusting() && !thrown.empty())
+      all.obstacles.push_back(
+          {Rule::failures_are_confirmed, m->shown(),
+           fmt::format("throws {} from a method that it calls, and never returns", thrown),
+           m->method});
+  return all;
+}
+
+void Search::add_grounds(Evidence& to) const {
+  to.helpers = surface_.helpers();
+  if (paths_.has_cut_lengths())
+    to.bounds.insert(fmt::format("chosen array lengths up to {}", kChosenLength));
+  if (has_comparator_) to.bounds.insert("the reverse order as comparator");
+  if (!surface_.encapsulated().empty())
+    to.trusted.insert({"encapsulated", "callers write no field and construct no node: " +
+                                           first_few(surface_.encapsulated())});
+  if (has_null_elements_)
+    to.trusted.insert(
+        {"non-null-elements", "callers pass no null as an element, a key or a comparator"});
+  if (paths_.coverage().has_recursion())
+    to.trusted.insert(
+        {"shallow-recursion", "recursion over a finite structure does not overflow the stack"});
+  if (paths_.opaque().has_compared())
+    to.trusted.insert({"lawful-elements",
+                       "elements can be compared with each other, keep the contracts of equals, "
+                       "hashCode and compareTo, do not call "
+                       "back, and are not part of the structure"});
+}
+
+std::string_view Search::reason_to_stop() {
+  if (surface_.is_trusting() && shared_.failures.has_bug() && !work_at_bug_) work_at_bug_ = work();
+  if (shared_.failures.are_suspects_confirmed())
+    stop_ = "calls had reached every failure";
+  else if (work_at_bug_ && work() > *work_at_bug_ + kWorkAfterBug)
+    stop_ = "the search had found a bug";
+  else if (work() > most_work_)
+    stop_ = "the search reached its limit on work";
+  else if (request_.budget.is_over())
+    stop_ = "the search reached the limit on time or memory";
+  return stop_;
+}
+
+void Search::note(const Member& m, Obstacle obstacle) {
+  obstacle.what = m.shown();
+  if (m.is_observer) obstacle.only_for = m.method;
+  note(std::move(obstacle));
+}
+
+void Search::note(Obstacle obstacle) {
+  if (std::ranges::none_of(found_.obstacles, [&](const Obstacle& known) {
+        return known.what == obstacle.what && known.only_for == obstacle.only_for;
+      }))
+    found_.obstacles.push_back(std::move(obstacle));
+}
+
+Evidence close(programs::Api& api, const drivers::Drivers& drivers, const Request& request) {
   Shared shared{request, {api, request}, {request.owner}};
   Evidence found;
-  for (std::size_t classes = 0; classes < shared.held.size();) {
-    classes = shared.held.size();
+  const auto learned = [&] { return std::pair(shared.held.size(), shared.has_one_bin); };
+  for (std::pair<std::size_t, bool> before; std::exchange(before, learned()) != learned();)
     found = search_once(api, drivers, shared);
-  }
   shared.failures.tell(found);
   return found;
 }

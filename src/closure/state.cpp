@@ -37,19 +37,27 @@ class StateWriter {
               const Run& run)
       : world_(world), constants_(constants), counters_(counters), run_(run) {}
 
-  State state(const Held& held) && {
-    for (std::uint32_t n = 0; n < held.size(); ++n) add_link(n, held.at(n));
+  State state(const Held& held, std::uint32_t bound) && {
+    state_.held.assign(held.begin(), held.begin() + kRoots);
+    for (std::uint32_t n = 0; n < kRoots; ++n) add_link(n, held.at(n));
     state_.further_held = (held[1].is_null() ? 0U : 1U) + (held[kHandle].is_null() ? 0U : 1U);
     add({Kind::statics});
     const semantics::Object& statics = run_.config.heap[kStatics];
     for (std::uint32_t f = 0; f < statics.fields.size(); ++f)
       if (world_.facts(FieldSlot(f)).is_state) add_field(statics, f);
-    objects_.walk([&](Location l, std::size_t) { add_object(l); });
+    std::vector<std::size_t> handles;
+    objects_.walk([&](Location l, std::size_t number) {
+      add_object(l);
+      if (std::ranges::count(held, l) == 0 || std::ranges::count(state_.held, l) > 0) return;
+      handles.push_back(number);
+      state_.held.push_back(l);
+    });
     world_.count_steps(kStepsOfCell * state_.form.size() + symbols_.size() * symbols_.size());
     if (symbols_.size() > kMostSymbols) state_.flaw = "has too many unknown values";
-    if (state_.size <= kNodes && state_.flaw.empty())
+    if (state_.size <= bound && state_.flaw.empty())
       state_.facts = {run_.relations.among(elements_),
-                      order_of(world_, run_.config.path, with_landmarks(symbols_, state_.form))};
+                      order_of(world_, run_, with_landmarks(symbols_, state_.form)),
+                      std::move(handles)};
     return std::move(state_);
   }
 
@@ -76,6 +84,21 @@ class StateWriter {
     world_.count_steps(slots / kSlotsOfStep);
     add({.kind = Kind::object, .slot = slots, .value = object.of.value});
     for (std::uint32_t f = 0; f < slots; ++f) add_field(object, f);
+    if (of.is_array && world_.surface().is_trusting()) count_elements(object);
+  }
+
+  /// A class without links grows in its arrays.
+  void count_elements(const semantics::Object& array) {
+    const auto count = static_cast<std::uint32_t>(
+        std::ranges::count_if(array.fields.contents(), [&](const Value& v) {
+          if (const auto* n = std::get_if<NumberTerm>(&v)) return !n->is_literal();
+          const Location l = location_of(v);
+          return run_.is_opaque(l) || (l.is_object() && !constants_.has(l) &&
+                                       world_.facts(run_.config.heap[l].of).is_value);
+        }));
+    if (count <= state_.size) return;
+    state_.size = count;
+    state_.largest = array.of;
   }
 
   void add_field(const semantics::Object& object, std::uint32_t slot) {
@@ -133,6 +156,7 @@ class StateReader {
   Start start(const Form& form, const Facts& facts) && {
     for (const Cell& cell : form) read(cell);
     world_.count_steps(kStepsOfCell * form.size());
+    for (const std::size_t n : facts.handles) held_.push_back(Location::made(first_ + n));
     run_.relations = facts.elements;
     run_.symbols_of_state = run_.symbols;
     assume_order(world_, run_, with_landmarks(symbols_, form), facts.numbers);
@@ -182,15 +206,15 @@ class StateReader {
   World& world_;
   std::size_t first_;
   Run run_{world_.start()};
-  Held held_{};
+  Held held_ = Held(kRoots);
   Location current_{};
   std::vector<NumberTerm> symbols_{};
 };
 
 }  // namespace
 
-State States::after(const Run& run, const Held& held) {
-  return StateWriter(world_, constants_, counters_, run).state(held);
+State States::after(const Run& run, const Held& held, std::uint32_t bound) {
+  return StateWriter(world_, constants_, counters_, run).state(held, bound);
 }
 
 Start States::start_in(const Form& form, const Facts& facts) {
@@ -201,6 +225,12 @@ std::optional<FieldOf> States::find_counter(const Form& form) {
   Form shape = form;
   std::erase_if(shape, [](const Cell& cell) { return cell.kind == Kind::literal; });
   auto& seen = values_[std::move(shape)];
+  // An index takes as many values as its array is long.
+  std::size_t most = kMostValues;
+  for (const Cell& cell : form)
+    if (cell.kind == Kind::object && cell.slot <= kMostSymbols && world_.surface().is_trusting() &&
+        world_.facts(ClassId(static_cast<std::size_t>(cell.value))).is_array)
+      most = std::max<std::size_t>(most, cell.slot);
   ClassId of = *world_.program().statics;
   std::set<FieldOf> grown;  // one form counts once, however many objects it has
   for (const Cell& cell : form) {
@@ -210,7 +240,7 @@ std::optional<FieldOf> States::find_counter(const Form& form) {
         !seen[field].insert(cell.value).second)
       continue;
     grown.insert(field);
-    if (seen[field].size() <= kMostValues) continue;
+    if (seen[field].size() <= most) continue;
     counters_.insert(field);
     values_.clear();
     return field;

@@ -36,20 +36,24 @@ using Form = std::vector<Cell>;
 
 struct Facts {
   Relations elements{}, numbers{};
+  std::vector<std::size_t>
+      handles{};  // the numbers of the objects that were handed out, in ascending order
 
-  /// Both belong to one form.
+  /// Both belong to one form. A caller with more handles can do all that one with fewer can.
   [[nodiscard]] bool implies(const Facts& other) const {
-    return elements.implies(other.elements) && numbers.implies(other.numbers);
+    return elements.implies(other.elements) && numbers.implies(other.numbers) &&
+           std::ranges::includes(other.handles, handles);
   }
 };
 
 struct State {
   Form form{};
-  Facts facts{};                   // empty if the size is above kNodes
+  Facts facts{};                   // empty if the size is above the bound
   std::uint32_t size = 0;          // the most objects of one class, beside those of initializers
   ClassId largest{};               // that class
   std::uint32_t further_held = 0;  // objects, beside the first instance
   std::string_view flaw{};         // why no search can go on from it
+  Held held{};                     // in the heap of the run
 };
 
 /// A field of a class. All elements of an array count as its first.
@@ -65,7 +69,7 @@ class States {
   States(World& world, Constants& constants) : world_(world), constants_(constants) {}
 
   /// Returns a state that covers the end of the run.
-  State after(const Run& run, const Held& held);
+  State after(const Run& run, const Held& held, std::uint32_t bound);
   Start start_in(const Form& form, const Facts& facts);
 
   /// Returns a field if it has had so many values in one shape that it seems to grow without a bound. From then on, states keep

@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/classfile/bytecode.hpp>
-#include <heapsum/programs/sequence_driver.hpp>
+#include <heapsum/drivers/sequence_driver.hpp>
 
 #include "observers.hpp"
 
@@ -21,40 +21,10 @@ using classfile::Opcode;
 
 namespace {
 
-bool is_nameable(const ClassFile& c) {
-  return is_of_the_runtime(c.name) ? programs::is_public(c) : classfile::is_nameable_outside(c);
-}
-
-bool is_accessible(const ClassFile& c, classfile::AccessFlags member) {
-  return !member.is_synthetic() &&
-         (is_of_the_runtime(c.name) ? member.is_public() : !member.is_private());
-}
-
-bool holds_state(const classfile::Field& f) {
-  return f.type.is_array() || (f.type.is_reference() && !is_value_class(f.type.class_name));
-}
-
 /// The methods of the class can do only what any caller can.
 bool is_mere_caller(const Klass& k) {
   return is_of_the_runtime(k.name) &&
          (k.is_interface() || k.name == classfile::kObject || k.name == classfile::kEnum);
-}
-
-programs::Callable callable_of(Opcode opcode, std::string_view owner, const auto& member) {
-  programs::Callable c{
-      {std::string(owner), std::string(member.name), std::string(member.descriptor)}, opcode};
-  const std::string own = fmt::format("L{};", owner);
-  if (c.has_receiver()) c.operands.push_back(own);
-  c.result = opcode == Opcode::invokespecial
-                 ? own
-                 : c.name.descriptor.substr(c.name.descriptor.find(')') + 1);
-  if (const auto type = classfile::parse_method_descriptor(member.descriptor))
-    for (classfile::FieldType parameter : type->parameters) {
-      if (parameter.class_name == classfile::kObject && !parameter.is_array())
-        parameter.class_name = kElement;
-      c.operands.push_back(descriptor_of(parameter));
-    }
-  return c;
 }
 
 /// Returns the method that a call runs on an object of the class.
@@ -87,20 +57,13 @@ std::vector<std::pair<const Klass*, const ClassFile*>> views_of(classfile::Hiera
 
 }  // namespace
 
-bool is_value_class(std::string_view name) {
-  constexpr std::string_view kPackage = "java/lang/";
-  constexpr auto kValues = std::to_array<std::string_view>(
-      {"String", "Integer", "Long", "Short", "Byte", "Character", "Boolean", "Float", "Double"});
-  return name.starts_with(kPackage) &&
-         std::ranges::count(kValues, name.substr(kPackage.size())) > 0;
-}
-
 std::string class_in(const std::string& descriptor) {
   return descriptor.starts_with('L') ? descriptor.substr(1, descriptor.size() - 2) : "";
 }
 
 std::string Member::shown() const {
-  const std::string of = programs::short_name(callable.name.owner);
+  const std::string of = drivers::short_name(
+      callable.name.owner == classfile::kObject ? receiver : callable.name.owner);
   if (method == nullptr) return of + "." + callable.name.name;
   std::vector<std::string> types;
   for (const classfile::FieldType& type : method->type->parameters) {
@@ -112,24 +75,63 @@ std::string Member::shown() const {
              : fmt::format("{}.{}({})", of, method->name, fmt::join(types, ", "));
 }
 
-Surface::Surface(programs::Api& api, const std::set<std::string>& held) : api_(api), held_(held) {
+Surface::Surface(programs::Api& api, const Request& request, const std::set<std::string>& held)
+    : api_(api), request_(request), held_(held) {
+  if (is_trusting() && !nodes_of(api, request.owner).contains(request.owner))
+    nodes_ = nodes_of(api, request.owner);
   for (const std::string& name : held) add_inside(name);
+  calls_ = std::make_unique<analysis::CallGraph>(api.hierarchy(),
+                                                 std::vector(inside_.begin(), inside_.end()));
   for (const std::string& name : inside_) add_statics(*api.find(name));
   for (const std::string& name : held) {
     Uses uses = uses_of(name);
     std::ranges::move(uses.members, std::back_inserter(members_));
     for (const std::string& field : uses.writable)
-      obstacles_.push_back(
-          {Rule::every_writer_runs, "the field " + field, "can be written by callers"});
+      if (is_trusting())
+        encapsulated_.insert(field);
+      else
+        obstacles_.push_back(
+            {Rule::every_writer_runs, "the field " + field, "can be written by callers"});
   }
+  mark_internal();
+  if (is_trusting()) keep_public_calls();
   std::vector<Member> needed;
   for (const Member& m : members_)
-    if (held.contains(m.callable.name.owner) || !is_idle_constructor(m)) needed.push_back(m);
+    if (held.contains(m.callable.name.owner) || is_trusting() || !is_idle_constructor(m))
+      needed.push_back(m);
   members_ = std::move(needed);
   const Observers observers(*this);
   for (Member& m : members_) m.is_observer = observers.has(m);
   for (const std::string& name : inside_) note_inheritable(*api.find(name), observers);
-  mark_internal();
+  for (Member& m : members_) add_makers(m);
+  for (const std::string& name : request.invariants) add_invariant(name);
+}
+
+/// The parts of an array or a collection are opaque, so they cannot be the structure's own objects.
+void Surface::add_makers(Member& m) {
+  const auto is_own = [&](const std::string& type) {
+    return type.starts_with('[') || is_built_inside(class_in(type)) ||
+           std::ranges::any_of(held_, [&](const std::string& name) { return takes(type, name); });
+  };
+  const std::size_t first = m.callable.has_receiver() ? 1 : 0;
+  for (std::size_t n = first; m.method != nullptr && n < m.callable.operands.size(); ++n) {
+    const std::string& type = m.callable.operands[n];
+    const auto all = drivers::makers_of(api_, *m.owner, *m.method, n - first);
+    if (!all.empty() && !is_built_inside(class_in(type)) &&
+        std::ranges::none_of(all.back().operands, is_own))
+      for (const drivers::Callable& maker : all) add_maker(m, n, maker);
+    // The natural order of elements is any order. So is its reverse, with which code that mixes the two goes wrong.
+    if (is_trusting() && class_in(type) == kComparator)
+      add_maker(
+          m, n,
+          {{"java/util/Collections", "reverseOrder", "()" + type}, Opcode::invokestatic, {}, type});
+  }
+}
+
+void Surface::add_maker(Member& m, std::size_t operand, const drivers::Callable& maker) {
+  const auto n = static_cast<std::size_t>(std::ranges::find(makers_, maker) - makers_.begin());
+  if (n == makers_.size()) makers_.push_back(maker);
+  m.makers[operand].push_back(n);
 }
 
 /// A caller can extend an abstract class or an interface of the nest, and so run its code, which has access to private fields.
@@ -201,7 +203,8 @@ void Surface::add_statics(const ClassFile& c) {
       continue;
     if (m.flags.is_static())
       members_.push_back({callable_of(Opcode::invokestatic, name, m), {}, &c, &m});
-    else if (m.name == "<init>" && is_nameable(c) && is_built_inside(name))
+    else if (m.name == "<init>" && is_nameable(c) && !c.flags.is_abstract() &&
+             is_built_inside(name))
       members_.push_back({callable_of(Opcode::invokespecial, name, m), {}, &c, &m});
   }
   for (const classfile::Field& f : c.fields)
@@ -217,6 +220,11 @@ void Surface::add_method(Member m, Uses& to) const {
   if (!programs::is_public(*api_.find(known->callable.name.owner)) &&
       std::equal(old.begin() + 1, old.end(), now.begin() + 1, now.end()))
     *known = std::move(m);
+}
+
+void Surface::add_field(const Member& read, const classfile::Field& f, Uses& to) const {
+  if (!f.flags.is_final()) to.writable.insert(read.shown());
+  if (holds_state(f) && (f.flags.is_final() || is_trusting())) to.members.push_back(read);
 }
 
 Surface::Uses Surface::uses_of(const std::string& name) const {
@@ -235,18 +243,15 @@ Surface::Uses Surface::uses_of(const std::string& name) const {
                    all);
     }
     for (const classfile::Field& f : c->fields) {
-      if (!is_accessible(*c, f.flags) || f.flags.is_static() || !seen.insert(&f).second) continue;
-      const Member read{callable_of(Opcode::getfield, c->name, f), name};
-      if (!f.flags.is_final())
-        all.writable.insert(read.shown());
-      else if (holds_state(f))
-        all.members.push_back(read);
+      if (is_accessible(*c, f.flags) && !f.flags.is_static() && seen.insert(&f).second)
+        add_field({callable_of(Opcode::getfield, c->name, f), name}, f, all);
     }
   }
   return all;
 }
 
 bool Surface::is_built_inside(const std::string& name) const {
+  if (is_node(name)) return true;
   return inside_.contains(name) && !api_.find(name)->flags.is_abstract() &&
          !is_plain_exception(name);
 }
@@ -270,7 +275,8 @@ bool Surface::is_plain_exception(const std::string& name) const {
 
 bool Surface::takes(const std::string& descriptor, const std::string& name) const {
   const std::string type = class_in(descriptor);
-  return !type.empty() && type != kElement && api_.hierarchy().is_below(name, type);
+  return !type.empty() && type != kElement && type != classfile::kObject &&
+         api_.hierarchy().is_below(name, type);
 }
 
 bool Surface::is_taken(const std::string& name, const Member& by) const {
@@ -319,39 +325,6 @@ bool Surface::keeps_objects_apart() const {
     return has_constants(name) ||
            std::ranges::any_of(members_, [&](const Member& m) { return is_taken(name, m); });
   });
-}
-
-std::string structure_of(programs::Api& api, const std::string& owner) {
-  const ClassFile* c = api.find(owner);
-  if (c == nullptr) return owner;
-  const auto nested = std::ranges::find(c->inner_classes, c->name, &classfile::InnerClass::inner);
-  const std::size_t cut = owner.rfind('$');
-  const auto is_constructor = [&](const classfile::Method& m) {
-    return m.name == "<init>" && is_accessible(*c, m.flags);
-  };
-  if (nested == c->inner_classes.end() || cut == std::string::npos ||
-      (nested->flags.is_static() && is_nameable(*c) &&
-       std::ranges::any_of(c->methods, is_constructor)))
-    return owner;
-  return structure_of(api, owner.substr(0, cut));
-}
-
-bool is_linked(programs::Api& api, const std::string& owner) {
-  constexpr std::size_t kMostClasses = 8;
-  std::vector<std::string> reached{owner};
-  for (std::size_t n = 0; n < std::min(reached.size(), kMostClasses); ++n)
-    for (const Klass* k : api.hierarchy().above_of(reached[n])) {
-      if (k->file == nullptr) continue;
-      for (const classfile::Field& f : k->file->fields) {
-        const std::string type(f.type.class_name);
-        if (f.flags.is_static() || type.empty() ||
-            (is_of_the_runtime(type) && classfile::top_level(type) != owner))
-          continue;
-        if (api.hierarchy().is_below(reached[n], type)) return true;
-        if (std::ranges::count(reached, type) == 0) reached.push_back(type);
-      }
-    }
-  return false;
 }
 
 }  // namespace heapsum::closure

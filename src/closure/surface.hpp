@@ -2,26 +2,39 @@
 // All that a caller in the package can do with a structure, as its class files say.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
 
+#include <heapsum/analysis/calls.hpp>
+#include <heapsum/analysis/jdk.hpp>
+#include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/closure/closure.hpp>
-#include <heapsum/programs/call_drivers.hpp>
+#include <heapsum/drivers/call_drivers.hpp>
+#include <heapsum/programs/api.hpp>
+
+#include "structures.hpp"
+
+#include <fmt/format.h>
 
 namespace heapsum::closure {
 
 /// An operand of this type is an element. It replaces Object.
 inline constexpr std::string_view kElement = "java/lang/Comparable";
+inline constexpr std::string_view kComparator = "java/util/Comparator";
 
 struct Member {
-  programs::Callable callable;
+  drivers::Callable callable;
   std::string receiver{};                       // its exact class
   const classfile::ClassFile* owner = nullptr;  // of the method
   const classfile::Method* method = nullptr;    // that runs; null for a field
   bool is_observer = false;                     // it neither changes nor hands out any state
   bool is_internal =
       false;  // a helper of public methods, whose preconditions a caller need not know
+  /// By operand, the numbers of the surface's makers.
+  std::map<std::size_t, std::vector<std::size_t>> makers{};
+  std::string invariant{};  // if set, it is no call of a caller, and must return true
 
   /// "Line.at(int)"
   [[nodiscard]] std::string shown() const;
@@ -32,13 +45,25 @@ class Observers;
 class Surface {
  public:
   /// `held` has the exact classes of the objects that the caller may keep.
-  Surface(programs::Api& api, const std::set<std::string>& held);
+  Surface(programs::Api& api, const Request& request, const std::set<std::string>& held);
 
   [[nodiscard]] programs::Api& api() const { return api_; }
   [[nodiscard]] const std::vector<Member>& members() const { return members_; }
+  /// They make the arguments that the code looks into.
+  [[nodiscard]] const std::vector<drivers::Callable>& makers() const { return makers_; }
+  /// Only public calls count, under the trusted facts of --inputs built.
+  [[nodiscard]] bool is_trusting() const { return request_.aim == Aim::any_failure; }
+  /// The fields and constructors that callers are trusted not to use.
+  [[nodiscard]] const std::set<std::string>& encapsulated() const { return encapsulated_; }
+  /// The methods that only the public ones call.
+  [[nodiscard]] const std::set<std::string>& helpers() const { return helpers_; }
+  /// Callers are trusted not to construct it.
+  [[nodiscard]] bool is_node(const std::string& name) const { return nodes_.contains(name); }
   [[nodiscard]] const std::vector<Obstacle>& obstacles() const { return obstacles_; }
   /// The classes that share private members with a held class or one of its supertypes.
   [[nodiscard]] const std::set<std::string>& inside() const { return inside_; }
+  /// Its own classes are those inside.
+  [[nodiscard]] analysis::CallGraph& calls() const { return *calls_; }
   [[nodiscard]] const std::set<std::string>& held() const { return held_; }
   /// All objects of the class come from the members.
   [[nodiscard]] bool is_built_inside(const std::string& name) const;
@@ -62,21 +87,50 @@ class Surface {
   [[nodiscard]] bool is_taken(const std::string& name, const Member& by) const;
   [[nodiscard]] bool is_idle_constructor(const Member& m) const;
   void add_method(Member m, Uses& to) const;
+  void add_field(const Member& read, const classfile::Field& f, Uses& to) const;
   void mark_internal();
   void note_inheritable(const classfile::ClassFile& c, const Observers& observers);
   void add_inside(const std::string& held);
   void add_statics(const classfile::ClassFile& c);
+  void add_makers(Member& m);
+  void add_maker(Member& m, std::size_t operand, const drivers::Callable& maker);
+
+  // public_calls.cpp
+  void keep_public_calls();
+  bool is_left_to_trust(const Member& m);
+  void add_equals();
+  void add_invariant(const std::string& name);
 
   programs::Api& api_;
+  const Request& request_;
+  std::set<std::string> nodes_{}, encapsulated_{}, helpers_{};
+  std::vector<drivers::Callable> makers_{};
   std::set<std::string> held_, inside_{};
+  std::unique_ptr<analysis::CallGraph> calls_{};
   std::vector<Member> members_{};
   std::vector<Obstacle> obstacles_{};
   bool has_static_state_ = false;
 };
 
-/// The class is String or a box.
-bool is_value_class(std::string_view name);
 /// Returns the class that a descriptor names; empty for a primitive type or an array.
 std::string class_in(const std::string& descriptor);
+
+drivers::Callable callable_of(classfile::Opcode opcode, std::string_view owner,
+                              const auto& member) {
+  drivers::Callable c{
+      {std::string(owner), std::string(member.name), std::string(member.descriptor)}, opcode};
+  const std::string own = fmt::format("L{};", owner);
+  if (c.has_receiver()) c.operands.push_back(own);
+  c.result = opcode == classfile::Opcode::invokespecial
+                 ? own
+                 : c.name.descriptor.substr(c.name.descriptor.find(')') + 1);
+  if (const auto type = classfile::parse_method_descriptor(member.descriptor))
+    for (classfile::FieldType parameter : type->parameters) {
+      if (parameter.class_name == classfile::kObject && !parameter.is_array())
+        parameter.class_name = kElement;
+      c.operands.push_back(descriptor_of(parameter));
+    }
+  return c;
+}
 
 }  // namespace heapsum::closure

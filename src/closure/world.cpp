@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
+#include <heapsum/drivers/sequence_driver.hpp>
 #include <heapsum/lower/origin.hpp>
-#include <heapsum/programs/sequence_driver.hpp>
 #include <heapsum/semantics/numbers.hpp>
 
 namespace heapsum::closure {
@@ -49,7 +49,7 @@ const ClassFacts& World::facts(ClassId of) {
          .is_inside = is_inside,
          .is_jdks = !is_inside &&
                     (name.empty() || role == Role::array || classfile::is_of_the_runtime(name)),
-         .is_value = is_value_class(name),
+         .is_value = is_plain_value(name),
          .is_builder = name == "java/lang/StringBuilder" || name == "java/lang/StringBuffer" ||
                        name == "java/util/StringJoiner",
          .is_lambda = role == Role::lambda});
@@ -70,20 +70,22 @@ StaticFacts World::look_up(FieldSlot slot) {
   const lower::FieldOrigin origin = lower::origin_of(program(), names(), *program().statics, slot);
   const std::string& owner = flags_.contains(slot) ? flags_.at(slot) : origin.owner;
   if (owner.empty() || owner.starts_with('#') || classfile::is_of_the_runtime(owner)) return {};
-  StaticFacts all{programs::short_name(owner) + "." + origin.name, true};
+  StaticFacts all{drivers::short_name(owner) + "." + origin.name, true};
   const classfile::ClassFile* c = surface_.api().find(owner);
   if (c == nullptr) return all;
   const auto is_fixed = [](const classfile::Field& f) {
     return f.flags.is_final() && !f.type.is_array() &&
-           (!f.type.is_reference() || is_value_class(f.type.class_name));
+           (!f.type.is_reference() || is_plain_value(f.type.class_name));
   };
   const bool has_fixed_objects = std::ranges::all_of(
       c->fields, [&](const classfile::Field& f) { return f.flags.is_static() || is_fixed(f); });
   for (const classfile::Field& f : c->fields)
-    if (f.name == origin.name && !f.flags.is_synthetic())
+    if (f.name == origin.name && !f.flags.is_synthetic()) {
+      all.can_change = !is_fixed(f) && !(f.flags.is_enum() && has_fixed_objects);
       all.is_exposed = surface_.inside().contains(owner)
-                           ? !f.flags.is_private() && !f.flags.is_final()
-                           : !is_fixed(f) && !(f.flags.is_enum() && has_fixed_objects);
+                           ? !f.flags.is_private() && !f.flags.is_final() && !surface_.is_trusting()
+                           : all.can_change;
+    }
   return all;
 }
 

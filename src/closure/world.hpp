@@ -38,6 +38,7 @@ struct ClassFacts {
 struct StaticFacts {
   std::string name{};
   bool is_state = false;    // otherwise it is the JDK's, or holds a literal
+  bool can_change = false;  // it or its object
   bool is_exposed = false;  // code that the search does not run can change it or its object
 };
 
@@ -50,6 +51,7 @@ class World {
 
   [[nodiscard]] const syntax::Program& program() const { return menu_->program; }
   [[nodiscard]] const lower::JavaNames& names() const { return *menu_->java; }
+  [[nodiscard]] const Surface& surface() const { return surface_; }
   guard::Terms& terms() { return terms_; }
   semantics::Machine& machine() { return engine_.machine; }
   [[nodiscard]] const semantics::Config& start() const { return start_; }

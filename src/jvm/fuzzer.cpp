@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The requests to helper/fuzzing/Fuzzer.java, and its replies.
+// The requests to helper/fuzzing/Fuzzer.java.
 #include <heapsum/java/literal.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
+#include <heapsum/jvm/java.hpp>
 
 #include <algorithm>
 #include <charconv>
@@ -10,7 +11,7 @@
 
 #include <fmt/format.h>
 
-#include "answer.hpp"
+#include "fuzzer_replies.hpp"
 #include "session.hpp"
 
 namespace heapsum::jvm {
@@ -23,43 +24,6 @@ std::string word_of(const std::vector<char16_t>& units) {
   std::string word = "x";
   for (const char16_t unit : units) word += fmt::format("{:04x}", unsigned{unit});
   return word;
-}
-
-Draw read_draw(std::istream& words) {
-  Draw draw;
-  std::string units;
-  words >> draw.bits >> units;
-  for (std::size_t at = 1; at + 4 <= units.size(); at += 4) {
-    std::uint16_t unit = 0;
-    std::from_chars(&units[at], &units[at + 4], unit, 16);
-    draw.units.push_back(unit);
-  }
-  return draw;
-}
-
-Draws read_draws(std::istream& words) {
-  Draws all;
-  std::size_t count = 0, slot = 0;
-  for (words >> count; count > 0 && words >> slot; --count) all[slot] = read_draw(words);
-  return all;
-}
-
-TestRun read_test(std::istream& words) {
-  std::string word;
-  words >> word;
-  TestRun run{word == "-" ? "" : word, read_draws(words)};
-  std::size_t count = 0;
-  for (words >> count; count > 0 && words >> word; --count) run.goals.insert(url_decoded(word));
-  for (words >> count; count > 0 && words >> word; --count)
-    run.seen.push_back({word[0], read_draw(words)});
-  words >> run.state_before >> run.state_after >> count;
-  for (Reading r; count > 0 && words >> r.result >> word >> r.is_primitive >> r.seen.kind;
-       --count) {
-    r.expression = url_decoded(word);
-    r.seen.value = read_draw(words);
-    run.readings.push_back(r);
-  }
-  return run;
 }
 
 std::string value_lines(const Draws& draws) {
@@ -86,33 +50,9 @@ std::vector<std::string> fuzzer_options(Fuzzer::Surroundings surroundings) {
   return all;
 }
 
-Fuzzed read_fuzzed(const std::string& reply) {
-  std::istringstream words(reply);
-  std::string word;
-  words >> word;
-  if (word == "refused") return {Fuzzed::End::refused, reply.substr(reply.find(' ') + 1)};
-  Fuzzed all;
-  if (word == "late") all.end = Fuzzed::End::late;
-  if (word == "blocked") all.end = Fuzzed::End::blocked;
-  if (word == "exited") all.end = Fuzzed::End::exited;
-  if (word == "stuck") all.end = Fuzzed::End::stuck;
-  words >> all.is_built >> all.is_called >> all.is_saturated >> all.unreached;
-  all.witness = read_draws(words);
-  for (auto& [number, draw] : read_draws(words)) all.strings.push_back(std::move(draw.units));
-  std::size_t tests = 0;
-  for (words >> tests; tests > 0 && words; --tests) all.tests.push_back(read_test(words));
-  for (words >> tests; tests > 0 && words; --tests) all.samples.push_back(read_test(words));
-  while (words >> word) {
-    const std::string message = java::escaped(read_draw(words).units, java::Style::report);
-    const std::string subject = java::escaped(read_draw(words).units, java::Style::report);
-    FailedRun run{word == "-" ? "" : word, read_draws(words), {}, message, subject};
-    std::size_t count = 0;
-    words >> count;
-    for (FailedRun::Frame f; count > 0 && words >> f.owner >> f.method >> f.line; --count)
-      run.stack.push_back(f);
-    all.failures.push_back(std::move(run));
-  }
-  return all;
+std::optional<TestRun> only_run(Fuzzed result) {
+  if (result.tests.empty() || result.end != Fuzzed::End::done || result.is_refused) return {};
+  return std::move(result.tests[0]);
 }
 
 Fuzzed without_reply(const Ending& end) {
@@ -135,6 +75,7 @@ Fuzzer::~Fuzzer() = default;
 
 void Fuzzer::reset(const std::string& class_path, const std::string& measured) {
   measured_ = measured;
+  class_path_ = class_path;
   session_->use(class_path);
   is_reset_ = true;
 }
@@ -178,11 +119,9 @@ Fuzzed Fuzzer::offer(const DriverClasses& driver, const std::string& method, con
 
 std::optional<TestRun> Fuzzer::repeat(const DriverClasses& driver, const std::string& method,
                                       const cage::Patience& patience) {
-  Fuzzed result =
-      ask(driver, fmt::format("repeat {} {}", driver.begin()->first, hexadecimal(method, "%")),
-          patience);
-  if (result.tests.empty() || result.end != Fuzzed::End::done || result.is_refused) return {};
-  return std::move(result.tests[0]);
+  return only_run(ask(driver,
+                      fmt::format("repeat {} {}", driver.begin()->first, hexadecimal(method, "%")),
+                      patience));
 }
 
 std::vector<TestRun> Fuzzer::resample(const DriverClasses& driver,
@@ -198,6 +137,36 @@ std::set<std::string> Fuzzer::shown_branches(const DriverClasses& driver,
   Fuzzed result = ask(driver, "negate " + driver.begin()->first, patience);
   if (result.tests.empty() || result.end != Fuzzed::End::done) return {};
   return std::move(result.tests[0].goals);
+}
+
+Fuzzed Fuzzer::walk(const WalkWish& wish, const cage::Patience& patience) {
+  constexpr std::array kAims{"differences", "other-results", "tests", "failures", "law", "-"};
+  const std::string both =
+      class_path_ + (wish.other_class_path.empty() ? "" : ":") + wish.other_class_path;
+  const std::vector<std::string> parts = parts_of(both);
+  std::string lines = fmt::format("parts {}", parts_of(class_path_).size());
+  for (const std::string& part : parts_of(wish.other_class_path))
+    lines += fmt::format(" {}", std::ranges::find(parts, part) - parts.begin());
+  lines += wish.has_null ? "\nnull\n" : "\n";
+  for (const auto& [word, names] :
+       {std::pair("name", &wish.names), {"open", &wish.open}, {"watched", &wish.watched}})
+    for (const std::string& name : *names)
+      lines += fmt::format("{} {}\n", word, hexadecimal(name, "%"));
+  for (const std::int64_t number : wish.numbers) lines += fmt::format("number {}\n", number);
+  for (const std::vector<char16_t>& text : wish.strings) lines += "string " + word_of(text) + "\n";
+  session_->use(both);
+  Fuzzed result = ask({},
+                      fmt::format("{}walk {} {} {}", lines, hexadecimal(wish.of, "%"),
+                                  kAims.at(static_cast<std::size_t>(wish.aim)), wish.work),
+                      patience);
+  session_->use(class_path_);
+  std::erase_if(result.walks, [](const Walk& one) { return one.focus >= one.calls.size(); });
+  return result;
+}
+
+std::optional<TestRun> Fuzzer::repeat_walk(const std::string& code,
+                                           const cage::Patience& patience) {
+  return only_run(ask({}, "rewalk " + hexadecimal(code, "%"), patience));
 }
 
 std::optional<std::set<std::string>> goals_of(Machine& java, const std::string& call,
@@ -228,8 +197,11 @@ Fuzzed Fuzzer::ask(const DriverClasses& driver, const std::string& request,
     lines += fmt::format("class {} {}\n", name, hexadecimal(bytes, ""));
   const auto left =
       std::chrono::duration_cast<std::chrono::milliseconds>(patience.end() - cage::Clock::now());
+  // A reply that misses the deadline is lost, and that of walks holds the work of many seconds.
+  const auto margin =
+      driver.empty() ? std::clamp(left / 10, kForLateReply, 5 * kForLateReply) : kForLateReply;
   const auto reply =
-      session_->ask(lines + request, std::min(left - kForLateReply, kLongestCampaign), patience);
+      session_->ask(lines + request, std::min(left - margin, kLongestCampaign), patience);
   Fuzzed result = reply ? read_fuzzed(reply.value().text) : without_reply(reply.error());
   result.is_refused = reply && !reply.value().refused.empty();
   if (result.end == Fuzzed::End::stuck) session_->end();

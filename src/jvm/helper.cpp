@@ -71,62 +71,8 @@ constexpr std::string_view kBranchingByClassfile =
 #include <embedded/jvm/helper/classfile/Branching.java.inc>
     ;
 constexpr auto kFuzzing = std::to_array<std::pair<const char*, const char*>>({
-    {
-        "Accessors.java",
-#include <embedded/jvm/helper/fuzzing/Accessors.java.inc>
-    },
-    {
-        "Contents.java",
-#include <embedded/jvm/helper/fuzzing/Contents.java.inc>
-    },
-    {
-        "Fingerprint.java",
-#include <embedded/jvm/helper/fuzzing/Fingerprint.java.inc>
-    },
-    {
-        "Graph.java",
-#include <embedded/jvm/helper/fuzzing/Graph.java.inc>
-    },
-    {
-        "Campaign.java",
-#include <embedded/jvm/helper/fuzzing/Campaign.java.inc>
-    },
-    {
-        "Surroundings.java",
-#include <embedded/jvm/helper/fuzzing/Surroundings.java.inc>
-    },
-    {
-        "Fuzzer.java",
-#include <embedded/jvm/helper/fuzzing/Fuzzer.java.inc>
-    },
-    {
-        "Generator.java",
-#include <embedded/jvm/helper/fuzzing/Generator.java.inc>
-    },
-    {
-        "Branches.java",
-#include <embedded/jvm/helper/Branches.java.inc>
-    },
-    {
-        "Observation.java",
-#include <embedded/jvm/helper/fuzzing/Observation.java.inc>
-    },
-    {
-        "Pool.java",
-#include <embedded/jvm/helper/fuzzing/Pool.java.inc>
-    },
-    {
-        "Probes.java",
-#include <embedded/jvm/helper/fuzzing/Probes.java.inc>
-    },
-    {
-        "Trial.java",
-#include <embedded/jvm/helper/fuzzing/Trial.java.inc>
-    },
-    {
-        "Value.java",
-#include <embedded/jvm/helper/fuzzing/Value.java.inc>
-    },
+
+#include <embedded/fuzzer_sources.inc>
 });
 
 /// The helper rewrites class files with a library of the JDK: ASM up to Java 24, java.lang.classfile from 24 on.

@@ -111,7 +111,14 @@ std::optional<std::string> lower_job(World& world, const Job& job, const Wish& w
 
 std::optional<std::string> lower_all(World& world, const Wish& wish) {
   Resumption resumption(world);
-  while (const auto job = world.next()) {
+  std::function<void()> after_jobs = wish.after_jobs;
+  const auto next = [&] {
+    const auto job = world.next();
+    if (job || !after_jobs || world.is_late()) return job;
+    std::exchange(after_jobs, {})();
+    return world.next();
+  };
+  while (const auto job = next()) {
     if (world.is_late()) return {};
     if (wish.on_job) wish.on_job(*job);
     if (auto wrong = lower_job(world, *job, wish, resumption)) return wrong;

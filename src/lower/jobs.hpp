@@ -20,7 +20,8 @@ struct Wish {
   Bodies bodies;
   std::function<bool(const Job&)> is_deferred{};  // asked before any bytecode is lowered
   std::function<void(const Job&)> on_job{};
-  bool compares_versions = false;  // the program is for `equiv`
+  bool compares_versions = false;      // the program is for `equiv`
+  std::function<void()> after_jobs{};  // called once; it may request more
 };
 
 /// Until none is left, or it is late. What is wrong with the bytecode of one of them, for people.

@@ -19,6 +19,7 @@
 #include "contracts/freshness.hpp"
 #include "contracts/initialised.hpp"
 #include "deferral.hpp"
+#include "invariants.hpp"
 #include "jobs.hpp"
 #include "program/whole_input.hpp"
 #include "world/world.hpp"
@@ -75,6 +76,8 @@ Result<MethodPlace, std::string> find_entry(World& world, const std::string& ent
     if (const auto declared = world.hierarchy.method(name.of, name.method, name.descriptor))
       if (const auto m = selected_method(world.hierarchy, name.of, *declared); m && m->method->code)
         return *m;
+  const auto is_bridge = [](const MethodPlace& m) { return m.method->flags.is_bridge(); };
+  if (!std::ranges::all_of(found, is_bridge)) std::erase_if(found, is_bridge);
   if (found.size() == 1) return found[0];
   const std::string problem = found.empty() ? "no method with a body" : "several methods";
   if (found.empty())
@@ -141,6 +144,12 @@ bool begins_between_calls(const Start& start, const classfile::Method& entry) {
          (!entry.flags.is_private() || entry.flags.is_synthetic());
 }
 
+/// The analysis reads bytecode, which a contract or --unknown may replace.
+bool lightens_invariants(const Start& start, const Wish& wish) {
+  return !start.assumed.empty() && start.unknown.empty() && start.by_contract.empty() &&
+         !wish.compares_versions && wish.bodies == Bodies::own;
+}
+
 /// With the bodies that methods have, until the deadline, or with none.
 std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& classes,
                                                      const Start& start, const Demand& demand,
@@ -181,9 +190,11 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   if (start.makes_stubs)
     world.remarks.doubts.merge(world.assumed.open_obligations(*entry.value().method));
   std::vector<std::string> assumed;
+  Invariants invariants(world);
   for (const std::string& invariant : start.assumed) {
     const auto place = find_entry(world, invariant);
     if (!place) return Failure{place.error()};
+    invariants.add(place.value());
     assumed.push_back(world.entry.asked(place.value(), parts(invariant).of));
   }
   Deferral deferral(demand, world.program);
@@ -196,6 +207,8 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   AbstractModels abstract;
   if (demand.has_abstract_models)
     wish.on_job = [&](const Job& job) { note_primitive(job, abstract); };
+  else if (!is_raw && lightens_invariants(start, wish))
+    invariants.lighten_in(wish, entry.value());
   if (const auto wrong = lower_all(world, wish)) return Failure{*wrong};
   if (world.is_late()) return {};
   world.keys.add_answers();
@@ -228,6 +241,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   auto checked = syntax::check_types(std::move(program));
   if (!checked) return Failure{no_javalite(checked.error(), source)};
   program = with_attributes(std::move(checked).value());
+  invariants.mark_pure(program);
   // The search for inputs that satisfy an invariant knows no regions.
   if (assumed.empty()) world.elements.separate(program, names);
   return OnDemand{

@@ -18,6 +18,7 @@ namespace heapsum::options {
 namespace {
 
 constexpr const char* kCheckExamples = R"(Examples:
+  heapsum check List.java --inputs built                      can any sequence of public calls fail?
   heapsum check List.java --assume-method repOK               check each method on valid lists
   heapsum check list.javalite                                 check the methods of the entry's class
   heapsum check list.javalite --class Node -v                 check Node, and list every property
@@ -89,6 +90,21 @@ void settle_labels(const CLI::App& check, Check& into) {
     labels.shown.insert(labels.failing.begin(), labels.failing.end());
   if (std::ranges::any_of(kLabelOptions, [&](const char* name) { return check.count(name) > 0; }))
     into.how.failing = labels.failing;
+}
+
+void settle_built_inputs(const CLI::App& check, Check& into) {
+  const auto refuse = [](bool is_given, const char* other) {
+    if (is_given)
+      throw CLI::ValidationError(fmt::format("--inputs built and {} exclude each other", other));
+  };
+  refuse(into.find_invariants, "--find-invariants");
+  refuse(into.checks_laws, "--property laws");
+  refuse(check.count("--elements") > 0 && !into.what.has_lawful_elements, "--elements any");
+  refuse(check.count("--fail-on") > 0 &&
+             std::ranges::any_of(into.labels.failing,
+                                 [](report::Label l) { return l != report::Label::bug; }),
+         "--fail-on with a label other than bug");
+  check::use_built_inputs(into.what, into.how);
 }
 
 void read_rounds(const std::string& given, check::Settings& into) {
@@ -209,7 +225,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
           "assume those that every constructor establishes and every method preserves"),
       into.what);
   add_output(check, flags.output);
-  watch_extension(check, kKinds);
+  if (!is_view) watch_extension(check, kKinds);
   add_text(check, "--dot", into.pictures, "Draw each counterexample, as DIR/defect-1.dot and so on",
            "DIR");
   check.add_flag("--trace", into.show_trace, "Show the decisions of the path to each defect");
@@ -226,8 +242,9 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
     into.how.is_raising_brief = says_nothing_of_bounds(check);
     if (flags.are_raised || into.how.is_raising_brief) raise_others(check, into.how);
     into.how.may_merge = leaves_merging_open(check, into.how.how);
-    into.how.admits_all_calls = admits_all_calls(check) && !into.what.has_lawful_elements;
+    into.how.admits_all_calls = admits_all_calls(check);
     if (check.get_option_no_throw("--fail-on") != nullptr) settle_labels(check, into);
+    if (into.how.has_built_inputs) settle_built_inputs(check, into);
     if (into.checks_laws && (!programs::may_be_java(into.what.program) || into.find_invariants))
       throw CLI::ValidationError(
           "--property laws: it needs a Java program, and takes no --find-invariants");
@@ -240,6 +257,12 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
 void add_check(CLI::App& check, Check& into, CheckFlags& flags) {
   check.footer(kCheckExamples);
   add_checking(check, into, flags);
+  static const std::map<std::string, bool> kInputs{{"any", false}, {"built", true}};
+  add_choice(
+      check, "--inputs", into.how.has_built_inputs, kInputs,
+      "Choose the objects that a Java method gets (default any)\nany: every object of its types, "
+      "also a malformed one\nbuilt: those that sequences of public calls build. Only bugs count, "
+      "elements are lawful, and the method of --assume-method must hold after every call");
   add_label_options(check, into.labels, "all");
   for (const char* name : kLabelOptions) only_for_java(check.get_option(name), into.what);
 }

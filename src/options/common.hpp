@@ -68,7 +68,8 @@ void add_regions(CLI::App& command, programs::Wanted& into);
 std::pair<std::string, std::string> split_scope(const std::string& given);
 inline constexpr const char* kHelpOfK =
     "Reach input objects through at most N fields (default 3; no bound if --scope bounds every "
-    "class)\nnone: cover inputs of any depth whose run stays within --unwind";
+    "class and no input array can hold another array, as an Object[] can)\nnone: cover inputs of "
+    "any depth whose run stays within --unwind";
 /// Reads the value of --k. The error offers `words` beside a number.
 std::uint32_t read_depth(const std::string& given, const std::string& words);
 void add_k(CLI::App& command, task::Limits& into);

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "columns.hpp"
 #include "limits.hpp"
 #include "numbers/bound_list.hpp"
 #include "reports.hpp"
@@ -18,9 +19,10 @@ constexpr const char* kCompareExamples = R"(Examples:
   heapsum compare list.javalite --k 5,20 --estimate           estimate what lazy cannot count
   heapsum compare list.javalite --scope Node=1..6             sweep a scope
   heapsum compare list.javalite tree.javalite --repeat 5 --format latex
+  heapsum compare list.javalite --modes summary --column 'listed: summary --sets listed'
 
-Exit codes: 0 compared (also if --timeout, --max-work or a bound ended paths; the output says so), 1 wrong usage,
-2 the program cannot be read or has errors, 6 a row ran out of memory or hit a bug in heapsum, 128+n stopped by
+Exit codes: 0 compared (also if a bound or a limit on time, work or memory ended paths; the output says so), 1 wrong usage,
+2 the program cannot be read or has errors, 6 a row crashed or was killed, 128+n stopped by
 signal n after printing what was measured (Ctrl-C: 130).)";
 
 const std::map<std::string, TableFormat> kCompareFormats{
@@ -100,9 +102,12 @@ void add_scopes(CLI::App& command, compare::Settings& into) {
 void settle_comparison(const CLI::App& command, Compare& into) {
   const bool is_sweep = into.how.scopes.size() > 1;
   if (is_sweep && command.count("--k") == 0) into.how.ks.clear();
-  const bool has_curves = !into.plot.empty() || is_written_as(into, TableFormat::html);
-  if (has_curves && (is_sweep || !into.what.more.empty()))
-    throw CLI::ValidationError("--plot and the html format show one program with one scope");
+  into.stats = command.count("--stats") > 0;
+  settle_columns(command, into);
+  if (is_written_as(into, TableFormat::html) && (is_sweep || !into.what.more.empty()))
+    throw CLI::ValidationError("the html format shows one program with one scope");
+  if (!into.plot.empty() && is_sweep)
+    throw CLI::ValidationError("--plot draws against k, so it takes one scope");
   if (!into.plot.empty() && into.how.ks == std::vector{semantics::kUnbounded})
     throw CLI::ValidationError("--plot draws against k, so --k needs a number besides none");
 }
@@ -127,6 +132,7 @@ void add_compare(CLI::App& compare, Compare& into) {
           "--modes", [&into](const std::string& text) { into.how.modes = read_modes(text); },
           "Compare these policies, out of " + mode_words(Modes::symbolic, ", ") + " (default all)")
       ->type_name("MODE,...");
+  add_columns(compare);
   into.how.ks = {1, 2, 3};
   compare
       .add_option_function<std::string>(

@@ -14,10 +14,11 @@ constexpr const char* kDiffExamples = R"(Examples:
   heapsum diff list.javalite --right lazier    compare lazy with lazier
   heapsum diff list.javalite --accept unwind   exit 0 if they agree within the bounds
   heapsum diff list.javalite --k 99 --sample 50  compare only 50 sampled paths
+  heapsum diff list.javalite --k 9 --certify   let Z3 check the summary, without lazy
   heapsum diff --random 1000 --seed 7 -j 4     compare them on generated programs
   heapsum diff --random 1000 --published-rule  find a counterexample to the paper's rule
 
-Exit codes: 0 every pair of states is related within --k, --scope and the bounds that --accept names, 10 a pair is not,
+Exit codes: 0 related or certified within --k, --scope and the bounds that --accept names, 10 a disagreement,
 5 inconclusive (another bound cut paths, or --timeout, --max-work or the solver left pairs undecided), 1 wrong usage,
 2 the program cannot be read or has errors, 6 a bug in heapsum, 128+n stopped by signal n.)";
 
@@ -53,6 +54,16 @@ void settle_series(const CLI::App& command, Diff& into) {
     for (const char* name : names)
       if (command.count(name) > 0) throw CLI::ValidationError(fmt::format("{} {}", name, why));
   };
+  if (!into.certificate.empty()) {
+    refuse({"--random"}, "and --certificate exclude each other");
+    if (into.certificate == into.output ||
+        std::ranges::count(into.reports, into.certificate, &Report<Format>::file) > 0)
+      throw CLI::ValidationError(
+          fmt::format("--certificate: a report goes to {} already", into.certificate));
+    into.how.certifies = true;
+  }
+  if (into.how.certifies)
+    refuse({"--left", "--right", "--sample"}, "and --certify exclude each other");
   into.how.seed = into.series.seed;
   if (into.series.count == 0) {
     refuse({"--counterexample"}, "needs --random N");
@@ -93,6 +104,13 @@ void add_diff(CLI::App& diff, Diff& into) {
   add_whole(diff, "--sample", into.how.samples,
             "Compare only N sampled paths, which works at any --k, and exit with 0 if they agree",
             {1, kGreatestBound});
+  diff.add_flag("--certify", into.how.certifies,
+                "Let Z3 check that the summary is exact, instead of comparing it with lazy. This "
+                "works at any --k, and does not trust heapsum's own solver");
+  add_text(
+      diff, "--certificate", into.certificate,
+      "Do as --certify does, and write its queries to FILE in SMT-LIB, for any solver to check",
+      "FILE");
   add_series(diff, into.series);
   diff.callback([&diff, &into] { settle_series(diff, into); });
   add_reports(diff, into, kDiffFormats);

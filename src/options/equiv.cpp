@@ -149,12 +149,12 @@ void add_equiv(CLI::App& command, Equiv& into) {
   add_reports(command, into, kEquivFormats);
   command.add_flag("-q,--quiet", into.quiet, kPrintsNoText);
   command.add_flag("-v,--verbose", into.verbose,
-                   "Show long conditions, and the facts that were proved");
+                   "Show each difference in full, and the facts that were proved");
   add_progress(command, into.progress);
   command.final_callback([&command, &into] {
     settle_versions(into.what);
     settle_raising(command, into);
-    into.how.admits_all_calls = admits_all_calls(command) && !into.what.before.has_lawful_elements;
+    into.how.admits_all_calls = admits_all_calls(command);
   });
 }
 

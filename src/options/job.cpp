@@ -14,8 +14,12 @@ void add_job(CLI::App& command, Job& into) {
   command.add_flag("--resume", into.resumes,
                    "Go on from the file of --checkpoint, or begin if it does not exist");
   if (command.get_option_no_throw("--stats") == nullptr)
-    command.add_flag("--stats", into.stats,
-                     "Print the units, busy time and idle time of each rank to standard error");
+    command.add_flag(
+        "--stats", into.stats,
+        fmt::format("Print the units, busy time and idle time of each rank to standard error{}",
+                    command.get_name() == "compare"
+                        ? ", and add the solver's queries by stage to the text"
+                        : ""));
 }
 
 void settle_job(const CLI::App& command, Job& job) {

@@ -137,8 +137,8 @@ std::string_view only_command(int argc, char** argv) {
 Commands add_commands(CLI::App& app, All& all, std::string_view only) {
   CommandList list(app, all, only);
   list.section("Main commands");
-  list.add("run", "Explore a program and show its paths, with their conditions and heaps", add_run,
-           all.run);
+  list.add("run", "Explore a program and show its paths, with their conditions and results",
+           add_run, all.run);
   list.add("diff", "Check step by step that two policies agree on a program", add_diff, all.diff);
   list.add("compare", "Compare the path counts and costs of policies at several bounds",
            add_compare, all.compare);
@@ -196,7 +196,9 @@ Invocation read(int argc, char** argv) {
   std::string versions = version();
   if constexpr (kIsFullBuild) versions += ", " + java_libraries();
   app.set_version_flag("--version", versions);
-  app.footer("heapsum help COMMAND shows a command's options, examples and exit codes.");
+  app.footer(
+      "For Java, start with heapsum scan FOLDER, and then heapsum check FOLDER --inputs "
+      "built.\nheapsum help COMMAND shows a command's options, examples and exit codes.");
   app.require_subcommand(1);
   All all;
   const auto commands = add_commands(app, all, only_command(argc, argv));

@@ -10,8 +10,8 @@ namespace heapsum::options {
 namespace {
 
 constexpr const char* kRunExamples = R"(Examples:
-  heapsum run list.javalite                        show every path with its condition and heap
-  heapsum run list.javalite --k 5 -q               show only the summary
+  heapsum run list.javalite                        show every path with its condition and writes
+  heapsum run list.javalite --k 5 -q               show only the totals
   heapsum run list.javalite --mode lazy --stats    use lazy initialization, and show statistics
   heapsum run list.javalite --path 4 --format dot | dot -Tsvg > path.svg
 
@@ -109,11 +109,11 @@ void add_shown(CLI::App& run, Run& into) {
   run.add_flag("--trace", into.trace, "Print every rule that fires to standard error");
   run.add_flag_callback(
       "-q,--quiet", [&into] { into.wish.first = 0; },
-      "Print no paths, only the summary; the same as --paths none");
+      "Print no paths, only the totals; the same as --paths none");
   add_first(run, "--paths", into.wish.first,
             "Choose which paths are shown (default all); all are still explored and counted");
   run.add_flag("-v,--verbose", into.verbose,
-               "Show decisions too, and the heaps of cut and excluded paths");
+               "Show decisions too, long heaps, and the heaps of cut and excluded paths");
   add_progress(run, into.progress);
 }
 

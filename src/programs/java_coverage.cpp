@@ -19,7 +19,7 @@ namespace {
 using classfile::Opcode;
 
 /// `new ArrayList<>()`, `new int[4]` and stores into `this` cannot fail.
-bool is_harmless(const classfile::ClassFile& c, const classfile::Code& code, std::size_t at) {
+bool cannot_throw(const classfile::ClassFile& c, const classfile::Code& code, std::size_t at) {
   const classfile::Instruction& i = code.instructions[at];
   const Opcode op = family(i.opcode);
   if (op == Opcode::newarray || op == Opcode::anewarray) {
@@ -58,7 +58,7 @@ bool may_fail_to_initialise(const classfile::ClassFile& c) {
                         field_of(c, i).owner.name == c.name;
     const bool asks_for_assertions =
         i.opcode == Opcode::invokevirtual && called(c, i).name == "desiredAssertionStatus";
-    if (!is_own && !asks_for_assertions && !is_harmless(c, code, at)) return true;
+    if (!is_own && !asks_for_assertions && !cannot_throw(c, code, at)) return true;
   }
   return false;
 }
@@ -116,7 +116,7 @@ bool can_fail(const classfile::ClassFile& c, const classfile::Method& m) {
   if (may_initialise(c, m) && may_fail_to_initialise(c)) return true;
   const bool has_only_this = m.name == "<init>" && m.type->parameters.empty();
   for (std::size_t at = 0; at < m.code->instructions.size(); ++at)
-    if (!is_harmless(c, *m.code, at) ||
+    if (!cannot_throw(c, *m.code, at) ||
         (!has_only_this && m.code->instructions[at].opcode == Opcode::putfield))
       return true;
   return false;
@@ -149,7 +149,7 @@ std::vector<JavaSubject::Hidden> JavaSubject::hidden_methods() {
     if (is_of_file(entry.owner) && !is_woven_in(contracts_of(entry.owner), *entry.method) &&
         can_fail(*classes_.find(entry.owner).value(), *entry.method))
       all.push_back({entry.owner, fmt::format("{}{}", entry.method->name, entry.method->descriptor),
-                     entry.has_captures});
+                     entry.has_captures, entry.is_speculative});
   return all;
 }
 

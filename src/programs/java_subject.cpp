@@ -13,6 +13,7 @@
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/programs/api.hpp>
 #include <heapsum/programs/java_home.hpp>
+#include <heapsum/programs/overloads.hpp>
 #include <heapsum/programs/target.hpp>
 
 #include "contracts/callees.hpp"
@@ -190,9 +191,12 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
   if (is_main && !has_main(classes_, in))
     return Failure{
         fmt::format("{}: error: --entry is wanted: the method to start in; there is no main\n"
-                    "  hint: --entry m, --entry C.m, or with its descriptor: --entry 'C.m(I)I'\n",
+                    "  hint: --entry m, --entry C.m, or for an overload --entry 'C.m(int)'\n",
                     wanted_.program)};
-  std::string whole = whole_entry(is_main ? std::string(kMain) : entry, in, classes_);
+  auto described =
+      with_descriptor(whole_entry(is_main ? std::string(kMain) : entry, in, classes_), classes_);
+  if (!described) return Failure{described.error()};
+  std::string whole = std::move(described).value();
   if (has_contracts()) whole = with_contract(whole, classes_);
   const auto [owner, method] = has_contracts() ? method_of(classes_, whole)
                                                : std::pair<std::string, const classfile::Method*>();

@@ -130,11 +130,26 @@ Result<Target, std::string> read_text(std::string text, const Wanted& wanted) {
   return javalite_target(wanted, source.value(), wanted.entry, Unfit::wrong);
 }
 
+namespace {
+
+/// --entry replaces the file's entry line, so an error about the entry does not point at that line.
+std::string load_error(const std::vector<Diagnostic>& wrong, const Source& source,
+                       const Wanted& wanted) {
+  if (wanted.entry.empty() || wrong.size() != 1) return rendered(wrong, source);
+  const Diagnostic& d = wrong.front();
+  const auto parsed = syntax::parse(source, wanted.entry);
+  if (!parsed || parsed.value().entry_at.begin != d.where.begin) return rendered(wrong, source);
+  return fmt::format("{}: error: {}\n{}", source.name(), d.message,
+                     d.hint.empty() ? "" : fmt::format("  hint: {}\n", d.hint));
+}
+
+}  // namespace
+
 Result<Target, std::string> javalite_target(const Wanted& wanted, const Source& source,
                                             const std::string& entry, Unfit unfit) {
   const auto contracts = contracts_of(wanted);
   auto program = syntax::load(source, entry, wanted.assumed, unfit, contracts);
-  if (!program) return Failure{rendered(program.error(), source)};
+  if (!program) return Failure{load_error(program.error(), source, wanted)};
   Target target{.file = wanted.program, .program = std::move(program).value()};
   target.assumed = assumed_of(target.program, wanted);
   if (std::string wrong = set_regions(target, wanted.regions); !wrong.empty())

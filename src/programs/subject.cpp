@@ -12,6 +12,7 @@
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/archive.hpp>
 #include <heapsum/classfile/read.hpp>
+#include <heapsum/jml/weave.hpp>
 #include <heapsum/programs/library.hpp>
 #include <heapsum/programs/project.hpp>
 
@@ -57,8 +58,23 @@ std::string as_given(std::string said, const std::string& whole, const std::stri
   return said;
 }
 
+/// The source has no package, and uses another source in its folder.
+bool names_neighbour(const Wanted& wanted, const fs::path& folder) {
+  const auto text = read_text_file(wanted.program, TextKind::java, wanted.encoding);
+  if (!text) return false;
+  const jml::Uses uses = jml::uses_of(text.value());
+  const auto is_beside = [&](const std::string& name) {
+    std::error_code missing;
+    return name != fs::path(wanted.program).stem() &&
+           fs::exists(folder / (name + ".java"), missing);
+  };
+  return uses.package.empty() && (std::ranges::any_of(uses.supertypes, is_beside) ||
+                                  std::ranges::any_of(uses.others, is_beside));
+}
+
 /// Without a class path javac looks in the working directory. That may hold another version of the program, so the source's own
-/// tree comes first. A folder without packages may hold unrelated programs, and counts only where such a clash exists.
+/// tree comes first. A folder without packages may hold unrelated programs, and counts only where such a clash exists, or where
+/// the source names a neighbour.
 std::string lookup_path(const Wanted& wanted) {
   const std::string others = wanted.class_path.empty() ? "." : wanted.class_path;
   if (const std::string root = source_root(wanted); !root.empty()) return root + ":" + others;
@@ -68,7 +84,8 @@ std::string lookup_path(const Wanted& wanted) {
                          std::error_code missing;
                          return fs::exists(file.filename(), missing);
                        });
-  return clashes ? folder.string() + ":" + others : others;
+  if (clashes) return folder.string() + ":" + others;
+  return names_neighbour(wanted, folder) ? others + ":" + folder.string() : others;
 }
 
 Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& into) {

@@ -69,6 +69,7 @@ TargetList list_of_entries(const std::shared_ptr<Project>& project, const std::s
   return {.file = project->wanted().program,
           .methods = std::move(entries.methods),
           .left_out = std::move(entries.left_out),
+          .speculative = std::move(entries.speculative),
           .target = target,
           .project = project,
           .java = lent->sibling(first, lent->beside())};
@@ -88,6 +89,7 @@ Result<TargetList, std::string> java_targets(const Wanted& wanted, const std::st
     Entries more = budget.is_expired() ? project.declared(file) : project.entries(file);
     std::ranges::move(more.methods, std::back_inserter(all.methods));
     std::ranges::move(more.left_out, std::back_inserter(all.left_out));
+    all.speculative.merge(more.speculative);
   }
   if (all.methods.empty() && all.left_out.empty())
     return Failure{fmt::format(

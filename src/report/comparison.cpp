@@ -19,7 +19,7 @@ constexpr std::string_view kBaseline = "summary";
 
 const ComparisonRow* baseline(const Comparison& c, std::uint32_t k) {
   const auto at = std::find_if(c.rows.begin(), c.rows.end(), [&](const ComparisonRow& row) {
-    return row.mode == kBaseline && row.k == k && row.status == Status::finished;
+    return row.name() == kBaseline && row.k == k && row.status == Status::finished;
   });
   return at == c.rows.end() ? nullptr : &*at;
 }
@@ -51,6 +51,11 @@ const char* word(Status status) {
   return "";
 }
 
+const ComparisonColumn* column_of(const Comparison& comparison, const ComparisonRow& row) {
+  const auto at = std::ranges::find(comparison.columns, row.column, &ComparisonColumn::name);
+  return at == comparison.columns.end() ? nullptr : &*at;
+}
+
 std::optional<Ratio> to_summary(const Comparison& comparison, const ComparisonRow& row) {
   const ComparisonRow* base = baseline(comparison, row.k);
   if (base == nullptr || !row.figures) return std::nullopt;
@@ -64,7 +69,7 @@ long double PathEstimate::paths() const { return std::round(std::pow(10.0L, log1
 
 const PathEstimate* estimate_of(const Comparison& comparison, const ComparisonRow& row) {
   if (!comparison.estimates) return nullptr;
-  const auto found = comparison.estimates->find({row.mode, row.k});
+  const auto found = comparison.estimates->find({row.name(), row.k});
   return found == comparison.estimates->end() || found->second.runs == 0 ? nullptr : &found->second;
 }
 

@@ -10,6 +10,8 @@
 #include <heapsum/report/comparison.hpp>
 #include <heapsum/report/escape.hpp>
 
+#include "comparison/row_words.hpp"
+
 namespace heapsum::report {
 
 namespace {
@@ -117,6 +119,7 @@ void write_csv(Comparisons all, std::ostream& out) {
   if (all.front().estimates)
     title.insert(title.end(), {"estimated_paths", "estimate_kind", "estimate_relative_error",
                                "estimate_to_summary"});
+  title.insert(title.end(), {"column", "configuration"});
   write_line(title, out);
   for (const Comparison& c : all)
     for (const ComparisonRow& row : c.rows) {
@@ -127,6 +130,7 @@ void write_csv(Comparisons all, std::ostream& out) {
         cells.push_back(row.figures ? std::to_string(count_of(row.figures->stats.queries, stage))
                                     : "");
       if (c.estimates) std::ranges::move(estimate_cells(c, row), std::back_inserter(cells));
+      cells.insert(cells.end(), {row.name(), configuration_of(c, row)});
       write_line(cells, out);
     }
 }

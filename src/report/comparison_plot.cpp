@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The curves of a comparison, as figure 2 of [ehs] has them: a script for gnuplot that draws a picture
-// with two panels, seconds and paths against k, one line a mode. Where a row was stopped, the line
+// with two panels for each program, seconds and paths against k, one line a mode. Where a row was stopped, the line
 // goes on, dashed, to an open end at what was found till then.
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <iterator>
 
 #include <fmt/format.h>
@@ -11,6 +12,9 @@
 
 #include <heapsum/report/comparison.hpp>
 #include <heapsum/report/escape.hpp>
+
+#include "comparison/row_words.hpp"
+#include "text/text_layout.hpp"
 
 namespace heapsum::report {
 
@@ -22,6 +26,7 @@ using Curve = std::vector<std::pair<std::uint32_t, double>>;
 struct Line {
   Curve finished, open;  // open: from the last finished point to where it was stopped
   Curve estimated;       // from the last finished point through the estimates
+  int layer = 0;         // the later lines that lie on top of each other on this one
 };
 
 struct Panel {
@@ -38,28 +43,42 @@ struct Pen {
   const char* colour;
   int point;  // gnuplot's number of a shape
 };
-constexpr Pen kPens[] = {
-    {"#0072b2", 7}, {"#d55e00", 5}, {"#009e73", 9}, {"#cc79a7", 13}, {"#e69f00", 11}};
+constexpr Pen kPens[] = {{"#0072b2", 7},  {"#d55e00", 5},  {"#009e73", 9}, {"#cc79a7", 13},
+                         {"#e69f00", 11}, {"#56b4e9", 15}, {"#000000", 3}};
 
 constexpr const char* kEstimateStyle = "with linespoints linewidth 2 dashtype 3 pointtype 2";
 
 constexpr const char* kFrame =
     R"(background '#ffffff'
 set encoding utf8
-set multiplot layout 1,2 margins 0.075,0.83,0.14,0.89 spacing 0.1,0
+set multiplot
 set logscale y
 set format y '10^{%T}'
 set grid ytics linecolor '#dddddd'
 set border 3
 set tics nomirror
 set xlabel 'k'
-set key at screen 0.845,0.52 left center vertical Left reverse samplen 3
 )";
+
+/// The picture has a band for each program, and the notes below them. Heights are in pixels of the SVG.
+struct PlotPage {
+  static constexpr double kBand = 400, kNoteLine = 18;
+  std::size_t bands = 0, notes = 0;
+
+  [[nodiscard]] double height() const {
+    return kBand * static_cast<double>(bands) + kNoteLine * static_cast<double>(notes);
+  }
+  /// Returns the screen coordinate of a share of the band's height.
+  [[nodiscard]] double y(std::size_t band, double share) const {
+    return 1 - (static_cast<double>(band) + 1 - share) * kBand / height();
+  }
+};
 
 std::vector<std::string> modes_of(const Comparison& c) {
   std::vector<std::string> modes;
   for (const ComparisonRow& row : c.rows)
-    if (std::find(modes.begin(), modes.end(), row.mode) == modes.end()) modes.push_back(row.mode);
+    if (std::find(modes.begin(), modes.end(), row.name()) == modes.end())
+      modes.push_back(row.name());
   return modes;
 }
 
@@ -67,7 +86,7 @@ Curve estimates_of(const Comparison& c, const std::string& mode) {
   constexpr double kLastDecade = 300;  // gnuplot computes with doubles
   Curve curve;
   for (const ComparisonRow& row : c.rows)
-    if (const PathEstimate* e = row.mode == mode ? estimate_of(c, row) : nullptr;
+    if (const PathEstimate* e = row.name() == mode ? estimate_of(c, row) : nullptr;
         e != nullptr && !e->is_lower_bound && e->log10_paths >= 0 && e->log10_paths < kLastDecade)
       curve.emplace_back(row.k, static_cast<double>(e->paths()));
   return curve;
@@ -77,7 +96,7 @@ Curve estimates_of(const Comparison& c, const std::string& mode) {
 Line line_of(const Comparison& c, const std::string& mode, const Panel& panel) {
   Line line;
   for (const ComparisonRow& row : c.rows) {
-    if (row.mode != mode || !row.figures) continue;
+    if (row.name() != mode || !row.figures) continue;
     const double y = panel.figure(*row.figures);
     if (y <= 0) continue;
     if (row.status == ComparisonRow::Status::finished) {
@@ -100,25 +119,47 @@ void write_curve(const std::string& name, const Curve& curve, std::ostream& out)
 }
 
 /// Whole decades around what is shown.
-std::string decades(const std::vector<Line>& lines) {
+std::pair<double, double> decades(const std::vector<Line>& lines) {
   std::vector<double> shown;
   for (const Line& line : lines)
     for (const Curve* curve : {&line.finished, &line.open, &line.estimated})
       for (const auto& [k, y] : *curve) shown.push_back(std::log10(y));
-  if (shown.empty()) return "[1:10]";
+  if (shown.empty()) return {0, 1};
   const auto [least, most] = std::minmax_element(shown.begin(), shown.end());
-  const double from = std::floor(*least), to = std::max(std::ceil(*most), from + 1);
-  return fmt::format("[1e{:.0f}:1e{:.0f}]", from, to);
+  const double from = std::floor(*least);
+  return {from, std::max(std::ceil(*most), from + 1)};
+}
+
+/// True if `upper` is within `near` decades of `lower` on a segment, or on its only point.
+bool hides_curve(const Curve& upper, const Curve& lower, double near) {
+  const auto is_hidden = [&](const Curve::value_type& point) {
+    const auto at = std::ranges::find(upper, point.first, &Curve::value_type::first);
+    return at != upper.end() && std::abs(std::log10(at->second / point.second)) < near;
+  };
+  if (lower.size() == 1) return is_hidden(lower[0]);
+  return std::ranges::adjacent_find(lower, std::logical_and{}, is_hidden) != lower.end();
+}
+
+/// A line gets a higher layer than each later one that hides it. It is drawn wider, and so shows on both sides.
+void assign_layers(std::vector<Line>& lines, double decades_shown) {
+  constexpr double kLinesInPanel = 150;  // so many widths of a line fill its height
+  for (auto lower = lines.rbegin(); lower != lines.rend(); ++lower)
+    for (auto upper = lines.rbegin(); upper != lower; ++upper)
+      if (hides_curve(upper->finished, lower->finished,
+                      (1 + 0.75 * upper->layer) * decades_shown / kLinesInPanel))
+        lower->layer = std::max(lower->layer, upper->layer + 1);
 }
 
 /// What gnuplot's `plot` is to draw for a line, whose points are written as data before it.
 std::vector<std::string> drawn(const Line& line, const std::string& name, const std::string& mode,
                                const Pen& pen, std::ostream& out) {
+  const int width = 2 + 3 * line.layer;
   write_curve(name, line.finished, out);
   std::vector<std::string> parts{fmt::format(
-      "{} with linespoints linewidth 2 pointtype {} pointsize 0.8 linecolor '{}' title {} "
+      "{} with linespoints linewidth {} pointtype {} pointsize {:.1f} linecolor '{}' title {} "
       "noenhanced",
-      line.finished.empty() ? "NaN" : "$" + name, pen.point, pen.colour, gnuplot_string(mode))};
+      line.finished.empty() ? "NaN" : "$" + name, width, pen.point, 0.8 + 0.4 * line.layer,
+      pen.colour, gnuplot_string(mode))};
   if (!line.estimated.empty()) {
     write_curve(name + "estimated", line.estimated, out);
     parts.push_back(
@@ -128,10 +169,10 @@ std::vector<std::string> drawn(const Line& line, const std::string& name, const 
   write_curve(name + "open", line.open, out);
   parts.push_back(fmt::format("${}open with lines linewidth 2 dashtype 2 linecolor '{}' notitle",
                               name, pen.colour));
-  parts.push_back(
-      fmt::format("${}open every ::{} with points pointtype 6 pointsize 1.1 linewidth 2 linecolor "
-                  "'{}' notitle",
-                  name, line.open.size() - 1, pen.colour));
+  parts.push_back(fmt::format(
+      "${}open every ::{} with points pointtype 6 pointsize {:.1f} linewidth 2 linecolor "
+      "'{}' notitle",
+      name, line.open.size() - 1, 1.1 + 0.6 * line.layer, pen.colour));
   return parts;
 }
 
@@ -139,6 +180,8 @@ void write_panel(const Comparison& c, const Panel& panel, std::ostream& out) {
   const std::vector<std::string> modes = modes_of(c);
   std::vector<Line> lines;
   for (const std::string& mode : modes) lines.push_back(line_of(c, mode, panel));
+  const auto [from, to] = decades(lines);
+  assign_layers(lines, to - from);
   std::vector<std::string> all;
   for (std::size_t i = 0; i < modes.size(); ++i)
     for (std::string& part :
@@ -150,37 +193,58 @@ void write_panel(const Comparison& c, const Panel& panel, std::ostream& out) {
         "'#555555' title 'stopped early'");
   if (std::ranges::any_of(modes, [&](const std::string& m) { return !estimates_of(c, m).empty(); }))
     all.push_back(fmt::format("NaN {} linecolor '#555555' title 'estimated'", kEstimateStyle));
-  out << fmt::format("set ylabel '{}'\nset yrange {}\nplot {}\n", panel.title, decades(lines),
-                     fmt::join(all, ", \\\n  "));
+  out << fmt::format("set ylabel '{}'\nset yrange [1e{:.0f}:1e{:.0f}]\nplot {}\n", panel.title,
+                     from, to, fmt::join(all, ", \\\n  "));
 }
 
-const char* terminal_of(PlotFormat format) {
+std::string terminal_of(PlotFormat format, double height) {
   switch (format) {
     case PlotFormat::png:
-      return "set terminal pngcairo size 1000,400 enhanced font 'Helvetica,10' ";
+      return fmt::format("set terminal pngcairo size 1000,{} enhanced font 'Helvetica,10' ",
+                         height);
     case PlotFormat::pdf:
-      return "set terminal pdfcairo size 10in,4in enhanced font 'Helvetica,13' ";
+      return fmt::format("set terminal pdfcairo size 10in,{}in enhanced font 'Helvetica,13' ",
+                         height / 100);
     case PlotFormat::svg: break;
   }
-  return "set terminal svg size 1000,400 dynamic enhanced font 'Helvetica,13' ";
+  return fmt::format("set terminal svg size 1000,{} dynamic enhanced font 'Helvetica,13' ", height);
+}
+
+void write_band(Comparison c, const PlotPage& page, std::size_t band, std::ostream& out) {
+  constexpr double kPanelWidth = 0.3275, kPanelGap = 0.1;
+  std::erase_if(c.rows, [](const ComparisonRow& row) { return row.k == ComparisonRow::kNoBound; });
+  const auto [least, most] = std::minmax_element(
+      c.rows.begin(), c.rows.end(), [](const auto& a, const auto& b) { return a.k < b.k; });
+  out << fmt::format("set xrange [{}-0.3:{}+0.3]\nset xtics {}\n", least->k, most->k,
+                     std::max(1U, (most->k - least->k) / 10))
+      << fmt::format("set label {} at screen 0.4525,{} center font ',15' noenhanced\n",
+                     gnuplot_string(fmt::format("{} in {}", c.entry, c.file)), page.y(band, 0.955))
+      << fmt::format("set key at screen 0.845,{} left center vertical Left reverse samplen 3\n",
+                     page.y(band, 0.52))
+      << fmt::format("set bmargin at screen {}\nset tmargin at screen {}\n", page.y(band, 0.14),
+                     page.y(band, 0.89));
+  double left = 0.075;
+  for (const Panel& panel : kPanels) {
+    out << fmt::format("set lmargin at screen {}\nset rmargin at screen {}\n", left,
+                       left + kPanelWidth);
+    write_panel(c, panel, out);
+    out << "unset label\nunset key\n";
+    left += kPanelWidth + kPanelGap;
+  }
 }
 
 }  // namespace
 
-void write_plot(const Comparison& comparison, PlotFormat format, std::ostream& out) {
-  Comparison c = comparison;
-  std::erase_if(c.rows, [](const ComparisonRow& row) { return row.k == ComparisonRow::kNoBound; });
-  const auto [least, most] = std::minmax_element(
-      c.rows.begin(), c.rows.end(), [](const auto& a, const auto& b) { return a.k < b.k; });
-  out << terminal_of(format) << kFrame
-      << fmt::format("set xrange [{}-0.3:{}+0.3]\nset xtics {}\n", least->k, most->k,
-                     std::max(1U, (most->k - least->k) / 10))
-      << fmt::format("set label 1 {} at screen 0.4525,0.955 center font ',15' noenhanced\n",
-                     gnuplot_string(fmt::format("{} in {}", c.entry, c.file)));
-  for (const Panel& panel : kPanels) {
-    write_panel(c, panel, out);
-    out << "unset label 1\nunset key\n";
-  }
+void write_plot(Comparisons all, PlotFormat format, std::ostream& out) {
+  std::vector<std::string> notes;
+  for (const std::string& note : configuration_notes(all.front()))
+    std::ranges::move(filled(note, kLineWidth), std::back_inserter(notes));
+  const PlotPage page{all.size(), notes.size()};
+  out << terminal_of(format, page.height()) << kFrame;
+  for (std::size_t i = 0; i < notes.size(); ++i)
+    out << fmt::format("set label {} at screen 0.075,{} noenhanced\n", gnuplot_string(notes[i]),
+                       static_cast<double>(notes.size() - i) * PlotPage::kNoteLine / page.height());
+  for (std::size_t band = 0; band < all.size(); ++band) write_band(all[band], page, band, out);
 }
 
 }  // namespace heapsum::report

@@ -45,7 +45,8 @@ std::string bounds(const Options& options) {
 }
 
 std::string sides_text(const auto& f) {
-  return fmt::format("{} and {}{}{}{}", f.left, f.right,
+  return fmt::format("{}{}{}{}",
+                     f.certified ? "certificate of the summary" : f.left + " and " + f.right,
                      f.has_published_rule ? " with the published rule" : "", bounds(f.options),
                      f.sets.empty() || f.has_published_rule ? "" : "\nlocation sets: " + f.sets);
 }
@@ -72,31 +73,51 @@ Json json_of(const SampledPaths& s) {
           {"work", s.work}};
 }
 
+std::string certified_text(const CertifiedPaths& c) {
+  return fmt::format("{} checked: Z3 refuted {}, and the concrete machine followed {}",
+                     counted(c.paths, "path"), counted(c.refuted, "query", "queries"),
+                     counted(c.witnesses, "witness", "witnesses"));
+}
+
 void write_covered_rules(const RandomDiffFindings& f, std::ostream& out) {
-  std::vector<std::string> covered, missed;
-  for (const auto& [rule, count] : f.rules) (count > 0 ? covered : missed).push_back(rule);
-  const auto write_list = [&](const std::string& title, const std::vector<std::string>& rules) {
-    const std::string all = fmt::format("{}", fmt::join(rules, " "));
-    if (!rules.empty())
-      fmt::print(out, "{}\n  {}\n\n", title, fmt::join(filled(all, kLineWidth - 2), "\n  "));
-  };
-  write_list(fmt::format("covered {} of {} rules", covered.size(), f.rules.size()), covered);
-  write_list("not covered", missed);
+  std::size_t covered = 0;
+  for (const auto& [rule, count] : f.rules) covered += count > 0 ? 1 : 0;
+  fmt::print(out, "  the programs covered {} of {} rules, which --format json lists\n", covered,
+             f.rules.size());
 }
 
 void write_disagreement(const DiffFindings& f, std::ostream& out) {
   const DiffFindings::Disagreement& d = *f.disagreement;
-  const std::size_t width = std::max({f.left.size(), f.right.size(), std::size_t{5}});
-  fmt::print(out, "disagreement after {}: {}\n", counted(d.steps, "step"), d.what);
-  fmt::print(out, "  {:<{}}  {}\n", "where", width, d.parting.where);
-  fmt::print(out, "  {:<{}}  {}\n", f.left, width, d.parting.left);
-  fmt::print(out, "  {:<{}}  {}\n\n", f.right, width, d.parting.right);
+  if (f.certified) {
+    fmt::print(out, "disagreement: {}\n  where  {}\n\n", d.what, d.parting.where);
+  } else {
+    const std::size_t width = std::max({f.left.size(), f.right.size(), std::size_t{5}});
+    fmt::print(out, "disagreement after {}: {}\n", counted(d.steps, "step"), d.what);
+    fmt::print(out, "  {:<{}}  {}\n", "where", width, d.parting.where);
+    fmt::print(out, "  {:<{}}  {}\n", f.left, width, d.parting.left);
+    fmt::print(out, "  {:<{}}  {}\n\n", f.right, width, d.parting.right);
+  }
   for (const Derivation& derivation : d.derivations) {
     fmt::print(out, "{} got there by\n", derivation.policy);
     for (const std::string& event : derivation.events) fmt::print(out, "  {}\n", event);
     fmt::print(out, "{}\n", derivation.events.empty() ? "  no decision\n" : "");
   }
   if (d.heap) fmt::print(out, "a counterexample\n  {}\n\n", to_json(*d.heap));
+}
+
+void write_certified(const DiffFindings& f, const CertifiedPaths& counts, std::ostream& out) {
+  out << certified_text(counts) << '\n';
+  for (const std::string& reason : f.reasons) fmt::print(out, "  {}\n", reason);
+  if (!f.to_accept.empty())
+    fmt::print(out, "  hint: with --accept {}, the summary is certified up to these cuts\n",
+               f.to_accept);
+  if (f.verdict == kCertified)
+    out << "  trusted: Z3, the front end, and the certifier with its reference interpreter\n"
+           "certified: each input within the bounds takes one path, which has its result and final "
+           "heap\n";
+  else
+    out << (f.disagreement ? "the summary is not exact\n"
+                           : "inconclusive: no disagreement, but not everything was checked\n");
 }
 
 Json json_of(const DiffFindings::Disagreement& d) {
@@ -119,8 +140,15 @@ Json common_json(const auto& f) {
   if (o.unwind) options["unwind"] = *o.unwind;
   if (!f.sets.empty()) options["sets"] = f.sets;
   if (f.has_published_rule) options["published_rule"] = true;
-  return {{"schema_version", 1},  {"left", f.left},       {"right", f.right}, {"options", options},
-          {"verdict", f.verdict}, {"reasons", f.reasons}, {"pairs", f.pairs}};
+  Json json{{"schema_version", 1}, {"left", f.left},       {"right", f.right},
+            {"options", options},  {"verdict", f.verdict}, {"reasons", f.reasons},
+            {"pairs", f.pairs}};
+  if (const auto& c = f.certified)
+    json["certificate"] = {{"paths", c->paths},
+                           {"witnesses", c->witnesses},
+                           {"refuted", c->refuted},
+                           {"open", c->open}};
+  return json;
 }
 
 Json json_of(const DiffFindings& f) {
@@ -180,6 +208,7 @@ DiffFindings::Disagreement describe(const syntax::Program& program, const bisim:
 void write_text(const DiffFindings& f, std::ostream& out) {
   fmt::print(out, "{} in {}\n{}\n\n", f.entry, f.file, sides_text(f));
   if (f.disagreement) write_disagreement(f, out);
+  if (f.certified) return write_certified(f, *f.certified, out);
   fmt::print(out, "{} related, to the end of {} of {} and {} of {}\n",
              counted(f.pairs, "pair") + (f.pairs == 1 ? " of states is" : " of states are"),
              counted(f.left_ended, "path"), f.left, f.right_ended, f.right);
@@ -207,19 +236,23 @@ void write_json(const DiffFindings& f, std::ostream& out) { write_indented(json_
 void write_text(const RandomDiffFindings& f, std::ostream& out) {
   fmt::print(out, "{} of seed {}\n{}\n\n", counted(f.wanted, "random program"), f.seed,
              sides_text(f));
-  write_covered_rules(f, out);
   if (const auto& found = f.counterexample) {
     fmt::print(out, "program {}, shrunk to {}\n\n{}\n", found->number, found->findings.file,
                found->program);
     write_disagreement(found->findings, out);
   }
-  fmt::print(out, "{} related {}; {} of states compared\n",
-             counted(f.related, "program is", "programs are"),
-             f.has_only_samples ? "on samples" : "within the bounds", counted(f.pairs, "pair"));
+  if (f.certified)
+    fmt::print(out, "{} certified\n  {}\n", counted(f.related, "program is", "programs are"),
+               certified_text(*f.certified));
+  else
+    fmt::print(out, "{} related {}; {} of states compared\n",
+               counted(f.related, "program is", "programs are"),
+               f.has_only_samples ? "on samples" : "within the bounds", counted(f.pairs, "pair"));
   if (f.sampled.work > 0) fmt::print(out, "  {}\n", samples_text(f.sampled));
   if (f.discarded > 0)
     fmt::print(out, "  {} compared only in part, and discarded (--max-work {} each)\n",
                counted(f.discarded, "more was", "more were"), f.options.max_work.value_or(0));
+  write_covered_rules(f, out);
   for (const std::string& reason : f.reasons) fmt::print(out, "  {}\n", reason);
   fmt::print(out, "{}\n", is_related(f.verdict) ? "no disagreement" : conclusion(f.verdict));
 }

@@ -12,6 +12,8 @@
 
 #include "ci/junit_suite.hpp"
 
+#include <heapsum/report/built.hpp>
+
 namespace heapsum::report {
 
 namespace {
@@ -53,6 +55,8 @@ void write_junit_xml(const CheckFindings& f, std::ostream& out) {
   for (const Property& p : f.properties) suite.cases.push_back(junit_case(f, p));
   for (const MethodCheck& m : f.methods) {
     if (m.gate() == Verdict::inconclusive) suite.cases.push_back(junit_case(f, m));
+    if (is_built(m) && m.gate() == Verdict::within_bounds)
+      suite.cases.push_back({m.entry + " is safe within bounds"});
     for (const std::string& reason : m.reasons)
       suite.output += fmt::format("{}: {}\n", m.entry, reason);
   }

@@ -45,15 +45,20 @@ class Log {
     return hash_of(fmt::format("{}|{}", subject, seen_[subject]++));
   }
 
+  /// An overflow inside the JDK is known by its line there.
+  static const PlaceInSource& keyed(const Defect& d) {
+    return d.thrown_at && d.cause && d.cause->thrown.empty() ? *d.thrown_at : d.where;
+  }
+
   /// The fingerprint of earlier releases, which numbered all properties with the same expression.
   std::string property_fingerprint(const Defect& d) const {
     const auto before = std::ranges::count_if(f_.properties, [&](const Property& p) {
-      return p.kind == d.kind && p.where.file == d.where.file &&
-             p.where.stable_text() == d.where.stable_text() &&
-             std::tie(p.where.line, p.where.column) < std::tie(d.where.line, d.where.column);
+      return p.kind == d.kind && p.where.file == keyed(d).file &&
+             p.where.stable_text() == keyed(d).stable_text() &&
+             std::tie(p.where.line, p.where.column) < std::tie(keyed(d).line, keyed(d).column);
     });
     return hash_of(
-        fmt::format("{}|{}|{}|{}", rule_id(d.kind), d.where.file, d.where.stable_text(), before));
+        fmt::format("{}|{}|{}|{}", rule_id(d.kind), keyed(d).file, keyed(d).stable_text(), before));
   }
 
   static std::string kind_of(const Defect& d) {
@@ -77,10 +82,12 @@ class Log {
   SarifLog::Finding result(const Defect& d) {
     const std::string rule = d.is_of_law() ? d.cause->law + "-law" : rule_id(d.kind);
     kinds_.emplace(kind_of(d), rule);
-    const std::string found = path_of(d.where);
-    const std::string& path = found.empty() ? d.where.file : found;
-    const std::string subject =
-        fmt::format("{}|{}|{}|{}", rule_id(d.kind), path, d.entry, d.where.stable_text());
+    const auto path_or_file = [&](const PlaceInSource& where) {
+      return path_of(where).empty() ? where.file : path_of(where);
+    };
+    const std::string path = path_or_file(d.where);
+    const std::string subject = fmt::format("{}|{}|{}|{}", rule_id(d.kind), path_or_file(keyed(d)),
+                                            d.entry, keyed(d).stable_text());
     SarifLog::Finding all{.rule = rule,
                           .kind = d.unconfirmed.empty() ? "fail" : "review",
                           .level = d.unconfirmed.empty() ? "error" : "none",

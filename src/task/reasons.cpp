@@ -8,6 +8,7 @@
 
 #include <heapsum/report/comparison.hpp>
 #include <heapsum/report/describe.hpp>
+#include <heapsum/task/advice.hpp>
 #include <heapsum/task/clauses.hpp>
 #include <heapsum/task/exploration.hpp>
 
@@ -150,6 +151,8 @@ std::vector<report::Gap> gaps_of_search(const Task& task, const explore::Result&
       add(limit, "hint: " + advice);
   if (result.heaps_left_out)
     add(heaps, fmt::format("{} left larger input heaps out", input_bounds(task)));
+  if (left_out_by(result).heaps)
+    if (std::string note = note_on_scope(task); !note.empty()) add(heaps, std::move(note));
   if (result.arrays_left_out)
     add(arrays, longest(task.bounds) + " left longer arrays of the input out");
   for (const auto& [cut, paths] : result.cuts)

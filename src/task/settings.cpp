@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/task/advice.hpp>
+
 namespace heapsum::task {
 
 namespace {
@@ -82,19 +84,56 @@ class InputClasses {
   std::vector<syntax::ClassId> found_;
 };
 
-/// The scope alone leaves finitely many heaps: it bounds all classes but arrays, and no array may hold another.
-bool is_finite(const syntax::Program& program, const semantics::Bounds& bounds) {
-  if (bounds.scope.empty()) return false;
+/// Returns a class by which the scope alone leaves infinitely many heaps: one without a bound, or an array that may hold another.
+std::optional<syntax::ClassId> unbounded_class(const syntax::Program& program,
+                                               const semantics::Bounds& bounds) {
   const auto is_array = [&](syntax::ClassId of) { return syntax::is_array(program, of); };
   const InputClasses classes(program, bounds);
   for (const syntax::ClassId of : classes.all()) {
     if (of == program.string) continue;
-    if (!is_array(of) && bounds.scope_of(of) == semantics::kUnbounded) return false;
-    const syntax::Type element = is_array(of) ? syntax::element_type(program, of) : syntax::Type{};
+    if (!is_array(of) && bounds.scope_of(of) == semantics::kUnbounded) return of;
+    if (!is_array(of)) continue;
+    const syntax::Type element = syntax::element_type(program, of);
     if (element.is_reference() && std::ranges::any_of(program[element.of].concrete, is_array))
-      return false;
+      return of;
   }
-  return true;
+  return std::nullopt;
+}
+
+bool is_finite(const syntax::Program& program, const semantics::Bounds& bounds) {
+  return !bounds.scope.empty() && !unbounded_class(program, bounds);
+}
+
+/// Returns the most hops that a field of the class takes to an object: one, and one for each dimension of an array.
+std::uint64_t hops_through(const syntax::Program& program, syntax::ClassId of) {
+  std::uint64_t most = 0;
+  for (const syntax::Field& f : program[of].fields) {
+    if (f.is_gap() || f.is_ghost) continue;
+    std::uint64_t arrays = 0;
+    syntax::Type type = f.type.resolved;
+    for (; type.is_reference() && syntax::is_array(program, type.of); ++arrays)
+      type = syntax::element_type(program, type.of);
+    most = std::max(most, arrays + (type.is_reference() ? 1 : 0));
+  }
+  return most;
+}
+
+/// Returns the length of a chain through all objects that the scope counts, and one of each other class that may hold them.
+std::uint64_t depth_of_scope(const syntax::Program& program, const semantics::Bounds& bounds) {
+  const auto is_reference = [](const syntax::Parameter& p) {
+    return p.type.resolved.is_reference();
+  };
+  std::uint64_t depth =
+      !program.has_this() || std::ranges::any_of(program[program.entry].parameters, is_reference)
+          ? 1
+          : 0;
+  const InputClasses classes(program, bounds);
+  for (const syntax::ClassId of : classes.all()) {
+    if (syntax::is_array(program, of)) continue;
+    const std::uint32_t scope = bounds.scope_of(of);
+    depth += hops_through(program, of) * (scope == semantics::kUnbounded ? 1 : std::max(scope, 1U));
+  }
+  return depth;
 }
 
 /// As many as there are objects in the largest heap of a scope, and one.
@@ -140,6 +179,22 @@ Result<semantics::Bounds, std::string> bounds_of(const Settings& settings,
     bounds.unwind = bounds.k == semantics::kUnbounded ? bounds.k : bounds.k + 1;
   }
   return bounds;
+}
+
+std::string note_on_scope(const Task& task) {
+  const semantics::Bounds& bounds = task.bounds;
+  if (task.settings.limits.k || bounds.scope.empty()) return {};
+  const syntax::Program& program = task.program();
+  const auto open = unbounded_class(program, bounds);
+  const std::uint64_t depth = depth_of_scope(program, bounds);
+  if (!open || depth <= bounds.k) return {};
+  return fmt::format(
+      "note: --k {} still applies, because {}; --k {} covers a chain of all objects in the scope",
+      bounds.k,
+      syntax::is_array(program, *open)
+          ? "an input array may hold another array, and --scope does not count arrays"
+          : "--scope does not bound class " + program[*open].name,
+      depth);
 }
 
 explore::PathLimits path_limits(const Limits& given, const syntax::Program& program) {

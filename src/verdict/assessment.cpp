@@ -37,27 +37,27 @@ class Assessor {
     apply_proofs_of_searched();
     found_.coverage = coverage();
     judge_properties();
-    for (const Proved& proof : table_.proofs)
+    for (const Proved& proof : table_.proofs())
       if (proof.by == Proved::By::models) apply_models(proof);
     apply_runs();
-    if (table_.built) apply_states(*table_.built);
+    if (table_.built()) apply_states(*table_.built());
     return std::move(found_);
   }
 
  private:
   /// Returns a failing path that the proof rules out. Such a proof covers nothing.
   [[nodiscard]] const Confirmed* contradiction(const Proved& proof) const {
-    const auto at = std::ranges::find_if(table_.confirmed, [&](const Confirmed& failure) {
+    const auto at = std::ranges::find_if(table_.confirmed(), [&](const Confirmed& failure) {
       const auto& name = named_for(proof.by, failure);
       return is_by_path(failure) && (name ? !proof.open.contains(*name) : is_complete(proof));
     });
-    return at == table_.confirmed.end() ? nullptr : &*at;
+    return at == table_.confirmed().end() ? nullptr : &*at;
   }
 
   /// Each obligation that the proof leaves open has a counterexample.
   [[nodiscard]] bool is_closed(const Proved& proof) const {
     std::set<Obligation> open = proof.open;
-    for (const Confirmed& failure : table_.confirmed)
+    for (const Confirmed& failure : table_.confirmed())
       if (const auto& name = named_for(proof.by, failure)) open.erase(*name);
     return open.empty() && !proof.has_more_open;
   }
@@ -73,7 +73,7 @@ class Assessor {
   }
 
   void apply_proofs_of_searched() {
-    for (const Proved& proof : table_.proofs) {
+    for (const Proved& proof : table_.proofs()) {
       if (proof.by == Proved::By::models) continue;
       if (!found_.induction)
         found_.induction = report::Induction{.why_not = proof.induction.why_not};
@@ -95,7 +95,7 @@ class Assessor {
   }
 
   [[nodiscard]] Coverage coverage() const {
-    if (!table_.unconfirmed.empty()) return Coverage::open;
+    if (!table_.unconfirmed().empty()) return Coverage::open;
     if (found_.gaps.empty()) return Coverage::all;
     return std::ranges::all_of(found_.gaps, &Gap::is_accepted) ? Coverage::within_accepted_bounds
                                                                : Coverage::open;
@@ -131,7 +131,7 @@ class Assessor {
         found_.proof = report::Proof{.why_not = lasting->sentence};
       return;
     }
-    if (is_void || !table_.unconfirmed.empty() || !is_closed(proof)) return;
+    if (is_void || !table_.unconfirmed().empty() || !is_closed(proof)) return;
     found_.gaps.clear();
     found_.coverage = Coverage::all;
     found_.induction = report::Induction{.shows = Shows::all};
@@ -151,8 +151,8 @@ class Assessor {
 
   /// A failure that a JVM found, and no path, shows that the search has missed inputs.
   void apply_runs() {
-    if (std::ranges::all_of(table_.confirmed, is_by_path)) return;
-    const bool is_safe = std::ranges::none_of(table_.confirmed, is_by_path) &&
+    if (std::ranges::all_of(table_.confirmed(), is_by_path)) return;
+    const bool is_safe = std::ranges::none_of(table_.confirmed(), is_by_path) &&
                          found_.coverage != Coverage::open &&
                          std::ranges::count(found_.standings, Standing::open) == 0;
     const bool is_bounded = found_.coverage == Coverage::within_accepted_bounds;
@@ -161,8 +161,8 @@ class Assessor {
       return is_safe || is_at_settled_property(failure.defect);
     };
     const bool is_conditional = std::ranges::any_of(
-        table_.premises, [](const Premise& p) { return p.verdict != report::Verdict::safe; });
-    if (!is_conditional && std::ranges::any_of(table_.confirmed, refutes)) refute();
+        table_.premises(), [](const Premise& p) { return p.verdict != report::Verdict::safe; });
+    if (!is_conditional && std::ranges::any_of(table_.confirmed(), refutes)) refute();
     found_.coverage = Coverage::open;
   }
 
@@ -175,8 +175,8 @@ class Assessor {
              gap.kind == unsupported || gap.kind == stub;
     };
     found_.rests_on_states = found_.has_closed_states && built.are_arguments_excused &&
-                             !table_.confirmed.empty() && table_.unconfirmed.empty() &&
-                             std::ranges::all_of(table_.confirmed, is_by_path) &&
+                             !table_.confirmed().empty() && table_.unconfirmed().empty() &&
+                             std::ranges::all_of(table_.confirmed(), is_by_path) &&
                              std::ranges::all_of(found_.gaps, is_covered);
   }
 
@@ -198,8 +198,8 @@ class Assessor {
 }  // namespace
 
 Assessment assess(const Table& table) {
-  if (!table.search) return {.gaps = {Gap{}}};
-  return Assessor(table, *table.search).assess();
+  if (!table.search()) return {.gaps = {Gap{}}};
+  return Assessor(table, *table.search()).assess();
 }
 
 }  // namespace heapsum::verdict

@@ -27,6 +27,10 @@ report::Verdict worst_of(const std::vector<report::MethodCheck>& rows, Projectio
   return inconclusive;
 }
 
+bool has_only_line(const report::PlaceInSource& where) {
+  return where.text.empty() || where.text == "this line";
+}
+
 auto weight(const report::Defect& d) {
   return std::pair(!d.is_warning, d.label == report::Label::bug);
 }
@@ -40,12 +44,12 @@ void merge_findings(std::vector<Table> tables, report::CheckFindings& into) {
       report::Property& known = properties.try_emplace(key_of(p.kind, p.where), p).first->second;
       known.standing = worse(known.standing, p.standing);
     }
-    for (Confirmed& failure : table.confirmed) {
-      report::Defect& d = failure.defect;
+    for (report::Defect* failure : table.defects()) {
+      report::Defect& d = *failure;
       const auto [at, is_new] = defects.try_emplace(key_of(d.kind, d.where));
       if (is_new || weight(d) > weight(at->second)) at->second = std::move(d);
     }
-    for (const auto& [d] : table.unconfirmed) unconfirmed.try_emplace(key_of(d.kind, d.where), d);
+    for (const auto& [d] : table.unconfirmed()) unconfirmed.try_emplace(key_of(d.kind, d.where), d);
   }
   for (auto& [key, p] : properties) {
     p.is_excused = defects.contains(key) && defects.at(key).is_warning;
@@ -62,9 +66,31 @@ FindingKey key_of(report::OutcomeKind kind, const report::PlaceInSource& where) 
   return {where.file, where.line, where.column, std::string(word(kind)), where.text};
 }
 
+bool is_same_failure(const report::Defect& found, const report::Defect& by_calls) {
+  const auto is_there = [&](const report::PlaceInSource& where) {
+    return may_be_at(where, found.where);
+  };
+  if (found.kind != by_calls.kind || title(found) != title(by_calls)) return false;
+  // If the checked class is a library's, the calls have it below their own line.
+  if (by_calls.thrown_at && is_there(*by_calls.thrown_at)) return true;
+  return is_there(by_calls.where) &&
+         (!found.cause || !by_calls.cause ||
+          failing_class(*found.cause) == failing_class(*by_calls.cause));
+}
+
+bool may_be_at(const report::PlaceInSource& seen, const report::PlaceInSource& where) {
+  return seen.file == where.file && seen.line == where.line &&
+         (seen.text == where.text || has_only_line(seen) || has_only_line(where));
+}
+
+std::string failing_class(const report::Cause& cause) {
+  const auto at = std::ranges::find_if(cause.stack, &report::Cause::Frame::is_users);
+  return at == cause.stack.end() ? "" : at->owner;
+}
+
 report::CheckFindings conclusion(std::vector<Table> tables) {
   const bool has_excused = std::ranges::any_of(tables, [](const Table& table) {
-    return std::ranges::any_of(table.confirmed, &report::Defect::is_warning, &Confirmed::defect);
+    return std::ranges::any_of(table.confirmed(), &report::Defect::is_warning, &Confirmed::defect);
   });
   report::CheckFindings all;
   for (const Table& table : tables) {
@@ -77,6 +103,12 @@ report::CheckFindings conclusion(std::vector<Table> tables) {
   all.excused =
       static_cast<std::size_t>(std::ranges::count_if(all.defects, &report::Defect::is_warning));
   return all;
+}
+
+void count_only_failing(report::CheckFindings& findings) {
+  if (std::ranges::any_of(findings.defects, &report::Defect::is_known)) return;
+  findings.verdict = findings.gate();
+  for (report::MethodCheck& m : findings.methods) m.verdict = m.gate();
 }
 
 void reopen(report::Property& property) {

@@ -27,9 +27,9 @@ Coverage coverage_of(Verdict premise) {
 Verdict without_defect(const Table& table, Verdict Premise::*of_premise) {
   const Assessment found = assess(table);
   Coverage coverage = found.rests_on_states ? Coverage::within_accepted_bounds : found.coverage;
-  for (const Premise& premise : table.premises)
+  for (const Premise& premise : table.premises())
     coverage = std::max(coverage, coverage_of(premise.*of_premise));
-  for (const Confirmed& failure : table.confirmed)
+  for (const Confirmed& failure : table.confirmed())
     coverage = std::max(coverage, excuse_of(failure.defect, found).coverage);
   if (coverage == Coverage::open ||
       (!found.rests_on_states && std::ranges::count(found.standings, report::Standing::open) > 0))
@@ -56,17 +56,17 @@ std::vector<std::string> sentences_of(const Table& table, const Assessment& foun
   // Two bounds may cut equally many paths on one line.
   for (const Gap& gap : found.gaps)
     if (!gap.sentence.empty()) all.push_back(gap.sentence);
-  if (const std::size_t n = table.unconfirmed.size(); n > 0)
+  if (const std::size_t n = table.unconfirmed().size(); n > 0)
     say(fmt::format("{} {} unconfirmed", n, n == 1 ? "defect is" : "defects are"));
-  if (found.coverage == Coverage::open && !found.is_proved && table.confirmed.empty())
-    for (const Proved& proof : table.proofs) say(proof.limit);
-  for (const Note& note : table.notes) say(note.sentence);
+  if (found.coverage == Coverage::open && !found.is_proved && table.confirmed().empty())
+    for (const Proved& proof : table.proofs()) say(proof.limit);
+  for (const Note& note : table.notes()) say(note.sentence);
   if (found.is_refuted) say(report::kRefutedProof);
-  for (const Confirmed& failure : table.confirmed)
+  for (const Confirmed& failure : table.confirmed())
     if (is_excused(failure)) say(excuse_of(failure.defect, found).sentence);
-  if (!std::ranges::all_of(table.confirmed, is_excused)) return all;
-  for (const Premise& premise : table.premises)
-    if ((table.confirmed.empty() ? premise.verdict : premise.gate) != Verdict::safe)
+  if (!std::ranges::all_of(table.confirmed(), is_excused)) return all;
+  for (const Premise& premise : table.premises())
+    if ((table.confirmed().empty() ? premise.verdict : premise.gate) != Verdict::safe)
       say(premise.sentence);
   return all;
 }
@@ -78,32 +78,65 @@ bool Open::has_gap_of_search() const {
 }
 
 void Table::add(Searched evidence) {
-  HS_CHECK(!search);
-  search = std::move(evidence);
+  HS_CHECK(!held_.search);
+  held_.search = std::move(evidence);
 }
 
 void Table::add(Proved evidence) {
-  const auto at = std::ranges::lower_bound(proofs, evidence.by, {}, &Proved::by);
-  HS_CHECK(at == proofs.end() || at->by != evidence.by);
-  proofs.insert(at, std::move(evidence));
+  const auto at = std::ranges::lower_bound(held_.proofs, evidence.by, {}, &Proved::by);
+  HS_CHECK(at == held_.proofs.end() || at->by != evidence.by);
+  held_.proofs.insert(at, std::move(evidence));
 }
 
-void Table::add(Confirmed evidence) { confirmed.push_back(std::move(evidence)); }
-void Table::add(Unconfirmed evidence) { unconfirmed.push_back(std::move(evidence)); }
-void Table::add(Built evidence) { built = std::move(evidence); }
-void Table::add(Premise evidence) { premises.push_back(std::move(evidence)); }
-void Table::add(Note evidence) { notes.push_back(std::move(evidence)); }
+void Table::add(Confirmed evidence) { held_.confirmed.push_back(std::move(evidence)); }
+void Table::add(Unconfirmed evidence) { held_.unconfirmed.push_back(std::move(evidence)); }
+void Table::add(Built evidence) { held_.built = std::move(evidence); }
+void Table::add(Premise evidence) { held_.premises.push_back(std::move(evidence)); }
+void Table::add(Note evidence) { held_.notes.push_back(std::move(evidence)); }
+
+void Table::add(Gap omission) { held_.search.value().gaps.push_back(std::move(omission)); }
+
+void Table::give_up(std::string why) {
+  held_.search.value().gaps = {{Gap::Kind::unexplored, std::move(why)}};
+}
+
+std::vector<report::Defect*> Table::defects() {
+  std::vector<report::Defect*> all;
+  all.reserve(held_.confirmed.size());
+  for (Confirmed& failure : held_.confirmed) all.push_back(&failure.defect);
+  return all;
+}
+
+std::vector<report::PlaceInSource*> Table::locations() {
+  std::vector<report::PlaceInSource*> all;
+  const auto add_each = [&](auto& items) {
+    for (auto& item : items) all.push_back(&item.where);
+  };
+  std::vector<report::Defect*> failures = defects();
+  for (Unconfirmed& failure : held_.unconfirmed) failures.push_back(&failure.defect);
+  for (report::Defect* d : failures) {
+    all.push_back(&d->where);
+    if (d->thrown_at) all.push_back(&*d->thrown_at);
+    add_each(d->decisions);
+  }
+  if (held_.search) add_each(held_.search->properties);
+  for (Proved& proved : held_.proofs) {
+    add_each(proved.proof.open);
+    add_each(proved.induction.loops);
+  }
+  return all;
+}
 
 void Table::inherit(Table other, Inherited what) {
-  const std::set<FindingKey> known = keys_of(confirmed), doubted = keys_of(unconfirmed);
-  for (Confirmed& failure : other.confirmed) {
+  const std::set<FindingKey> known = keys_of(held_.confirmed), doubted = keys_of(held_.unconfirmed);
+  for (Confirmed& failure : other.held_.confirmed) {
     failure.expression.reset();  // the other search may have had another program
-    if (what == Inherited::all_failures ||
+    if (what != Inherited::new_defects ||
         !known.contains(key_of(failure.defect.kind, failure.defect.where)))
       add(std::move(failure));
   }
   if (what != Inherited::all_failures) return;
-  for (Unconfirmed& failure : other.unconfirmed)
+  for (Unconfirmed& failure : other.held_.unconfirmed)
     if (!doubted.contains(key_of(failure.defect.kind, failure.defect.where)))
       add(std::move(failure));
 }
@@ -119,7 +152,8 @@ bool Table::has_open_beside(const std::vector<report::Defect>& failures) const {
   const std::vector<report::Property> all = properties();
   return all.empty() || std::ranges::any_of(all, [&](const report::Property& p) {
            const auto is_alike = [&](const auto& other) {
-             return other.kind == p.kind && other.where.line == p.where.line;
+             return other.kind == p.kind &&
+                    may_be_at({other.where.line, 0, {}, other.where.file}, p.where);
            };
            return p.standing == report::Standing::open &&
                   (std::ranges::none_of(failures, is_alike) ||
@@ -128,33 +162,34 @@ bool Table::has_open_beside(const std::vector<report::Defect>& failures) const {
 }
 
 Verdict Table::verdict() const {
-  return confirmed.empty() ? without_defect(*this, &Premise::verdict) : Verdict::violation;
+  return held_.confirmed.empty() ? without_defect(*this, &Premise::verdict) : Verdict::violation;
 }
 
 Verdict Table::gate() const {
-  return std::ranges::all_of(confirmed, is_excused) ? without_defect(*this, &Premise::gate)
-                                                    : Verdict::violation;
+  return std::ranges::all_of(held_.confirmed, is_excused) ? without_defect(*this, &Premise::gate)
+                                                          : Verdict::violation;
 }
 
 std::vector<report::Property> Table::properties() const {
   std::vector<report::Property> all;
-  all.reserve(confirmed.size());
-  for (const Confirmed& failure : confirmed)
+  all.reserve(held_.confirmed.size());
+  for (const Confirmed& failure : held_.confirmed)
     all.push_back({failure.defect.kind, failure.defect.where, report::Standing::fail});
-  if (!search) return all;
+  if (!held_.search) return all;
   const Assessment found = assess(*this);
   for (std::size_t n = 0; n < found.standings.size(); ++n)
-    all.push_back({search->properties[n].kind, search->properties[n].where, found.standings[n]});
+    all.push_back(
+        {held_.search->properties[n].kind, held_.search->properties[n].where, found.standings[n]});
   return all;
 }
 
 report::MethodCheck Table::row() const {
   Assessment found = assess(*this);
-  report::MethodCheck m = search ? search->row : report::MethodCheck{};
+  report::MethodCheck m = held_.search ? held_.search->row : report::MethodCheck{};
   m.verdict = verdict();
   m.reasons = sentences_of(*this, found);
   if (found.induction) m.induction = std::move(found.induction);
-  if (built) m.states = built->search;
+  if (held_.built) m.states = held_.built->search;
   if (found.proof) m.proof = std::move(found.proof);
   return m;
 }
@@ -162,7 +197,9 @@ report::MethodCheck Table::row() const {
 Table unexplored(std::string entry, std::string why) {
   Searched nothing{.gaps = {{Gap::Kind::unexplored, std::move(why)}}};
   nothing.row.entry = std::move(entry);
-  return {std::move(nothing)};
+  Table table;
+  table.add(std::move(nothing));
+  return table;
 }
 
 }  // namespace heapsum::verdict

@@ -67,13 +67,6 @@ def workers(bench: Bench, cells: list[str]) -> list[str]:
     return [duration(one), f"{one / two:.1f}", f"{one / ranks.wall_seconds:.1f}"]
 
 
-def scans(bench: Bench, cells: list[str]) -> list[str]:
-    run = bench.heapsum("scan", f"/usr/share/java/{code_in(cells[0])[0]}.jar", "--timeout", "120", "-j", "2", "--format", "json")
-    public = [method for method in run.report["methods"] if method["public"]]
-    ran = sum(method["complete"] for method in public)
-    return [count(len(public)), f"{100 * ran // len(public)} %", count(run.report["counts"]["bug"]), str(run.megabytes)]
-
-
 def jdk(bench: Bench, cells: list[str]) -> list[str]:
     subject = code_in(cells[0])[0]
     owner, method = subject.split(".")
@@ -143,7 +136,7 @@ def cache(bench: Bench, cells: list[str]) -> list[str]:
 
 
 TABLES: dict[str, Callable[[Bench, list[str]], list[str]]] = {"aliasing": policies} | {
-    table.__name__: table for table in [policies, workers, merging, jdk, lawful, scans, concrete, commands, cache]}
+    table.__name__: table for table in [policies, workers, merging, jdk, lawful, concrete, commands, cache]}
 # These are not in TABLES: their bounds depend on the binary, and their rows have totals.
 RATIO_TABLES: dict[str, Callable[[Bench, list[str]], Ratio]] = {
     "textbook": textbook, "applications": textbook, "any-depth": any_depth}

@@ -52,7 +52,7 @@ def of_run(report: Json) -> Iterator[str]:
 
 
 def of_diff(report: Json) -> Iterator[str]:
-    if report["verdict"].startswith("related"):
+    if report["verdict"].startswith(("related", "certified")):
         yield report["verdict"]
     if report["verdict"] != "disagreement" and not any("stopped" in reason for reason in report["reasons"]):
         yield f"paths = {report['left_ended']} left, {report['right_ended']} right"

@@ -32,6 +32,7 @@ SMALL_CLASS = range(1_000, 5_000)  # in bytes
 HAS_EFFECTS = re.compile(rb"java[./]net|Socket|Process|Runtime\b|java[./]n?io[./][fF]ile|lang[./]reflect")
 GATED = ["examples/java/artemis", "examples/shelf/new", "proofs-tests/java/scan/raised"]
 SEEDED_TESTS = "--output seeded"  # the gate runs the tests in this folder on faulty versions of the class
+LINKED = ["examples/java", "proofs-tests/java/closure/correct"]
 JAVALITE_CORPORA = ["examples", "proofs-tests/bench"]
 PROJECTS = ["examples/java/artemis", "examples/versions/new", "examples/shelf/new", "proofs-tests/java/scan/raised"]
 VERSIONS = ["examples/versions", "examples/shelf", "proofs-tests/java/equivalence/cases"]
@@ -195,7 +196,19 @@ def workflow_lines(tree: Path) -> Iterator[str]:
         yield line_of("testgen", name, [SEEDED_TESTS])
 
 
+def opt_in_lines(tree: Path) -> Iterator[str]:
+    """Yields the options that change the question. A tree that lacks `--inputs built` has none of them."""
+    if not (tree / "src/apps/check/states/built_inputs.cpp").exists():
+        return
+    for name in (str(file.relative_to(tree)) for folder in LINKED for file in (tree / folder).glob("*.java")):
+        yield line_of("check", name, ["--inputs built", f"--max-work {CLASS_WORK}"])
+    for name in (str(file.relative_to(tree)) for file in (tree / "examples").rglob("*.javalite")):
+        yield from drawn([line_of("diff", name, ["--certify", "--k 2", "--accept unwind"]), line_of("run", name, ["--k none"]),
+                          line_of("check", name, ["--k none"])], 1, "opt-in")
+
+
 def lines_of(tree: Path) -> Iterator[str]:
+    yield from opt_in_lines(tree)
     yield from corpus_lines(tree)
     yield from jar_lines()
     yield from workflow_lines(tree)

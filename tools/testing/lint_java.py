@@ -12,6 +12,8 @@ HELPER = ROOT / "src/jvm/helper"
 LIBRARY = ROOT / "src/programs/library"  # its classes use Any, which is in no folder of its package
 # The tests' own programs, with javac's options for each. All other Java in proofs-tests is input or stored output.
 TEST_PROGRAMS: dict[Path, tuple[str, ...]] = {
+    ROOT / "proofs-tests/java/analysis": ("-sourcepath", f"{ROOT}/proofs-tests/java/input_classes", "--add-exports",
+                                          "java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED"),
     ROOT / "proofs-tests/java/input_classes": (),
     ROOT / "proofs-tests/java/library/java/lang": (),
     ROOT / "proofs-tests/java/models/sequences": (),
@@ -42,7 +44,7 @@ def java_release() -> int:
 
 def helper(release: int) -> Program:
     """The replay helper has two variants, and a JDK compiles only one (src/jvm/helper.cpp)."""
-    folders = (HELPER, HELPER / "fuzzing", HELPER / ("classfile" if release >= 24 else "asm"))
+    folders = (HELPER, HELPER / "fuzzing", HELPER / "walks", HELPER / ("classfile" if release >= 24 else "asm"))
     exports = () if release >= 24 else ("--add-exports", "java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED")
     return Program(folders, ("-sourcepath", ":".join(map(str, folders)), *exports))
 

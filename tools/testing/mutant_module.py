@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Puts the switches of one core module into the checked copy that the in-process tests link. This is cheap enough for CI.
 
-The module is compiled once more, and the tests are linked again from the objects of the usual build, which stays as it is.
+The module is compiled once more, without optimisation, which would take longer than it saves. The tests are linked again from
+the objects of the usual build, which stays as it is.
 """
-import random
 import shlex
 import shutil
 import subprocess
@@ -18,6 +18,10 @@ from mutant_switch import with_switches
 
 SCRATCH = ROOT / "build/mutants/module"
 LONGEST_CASE = 3  # seconds, by costs.txt
+# The tests link the release objects of these modules, and call them in process.
+WITHOUT_CHECKED_COPY = {"verdict"}
+# These cases of an in-process executable start the release binary, which has no switches.
+START_THE_BINARY = ("syntax_attributes_test:",)
 
 
 def module_of(mutant: Mutant) -> str:
@@ -29,11 +33,6 @@ def command_for(target: str) -> list[str]:
     return [word for word in shlex.split(line) if word not in (":", "&&") and "--dependency-file" not in word]
 
 
-def rotating_module(mutants: Sequence[Mutant], commit: str) -> str:
-    """A module's chance is its share of the mutants."""
-    return module_of(random.Random(commit).choice(mutants))
-
-
 class ModuleBuild(Build):
     def __init__(self, sources: dict[str, Source]) -> None:
         super().__init__(ROOT, sources, 1)
@@ -43,11 +42,15 @@ class ModuleBuild(Build):
         self.relinked: dict[str, str] = {}
 
     def objects_of(self, module: str, executable: str) -> list[str]:
-        return [word for word in self.links[executable] if f"/heapsum_{module}_checked.dir/" in word]
+        link = self.links[executable]
+        is_in_process = any("_checked.dir/" in word for word in link)
+        target = module if module in WITHOUT_CHECKED_COPY else f"{module}_checked"
+        return [word for word in link if is_in_process and f"/heapsum_{target}.dir/" in word]
 
     def quick_mutants(self, mutants: Sequence[Mutant], rows: Mapping[str, Row]) -> list[Mutant]:
-        """Returns those whose stored case is quick, and links the checked copy of their file."""
-        quick = {case.name: case.command[0] for case in self.usual_cases if case.cost < LONGEST_CASE}
+        """Returns those whose stored case is quick, and runs their file in process."""
+        quick = {case.name: case.command[0] for case in self.usual_cases
+                 if case.cost < LONGEST_CASE and not case.name.startswith(START_THE_BINARY)}
         return [mutant for mutant in mutants
                 if (row := rows.get(mutant.name)) and row.sample is Sample.DEFAULT and row.case in quick
                 and mutant.file.endswith(".cpp") and self.objects_of(module_of(mutant), quick[row.case])]
@@ -65,8 +68,11 @@ class ModuleBuild(Build):
         usual = {file for executable in self.links for file in self.objects_of(module, executable)}
         objects = {file: self.compiled(file, folder) for file in usual}
         for executable, link in self.links.items():
-            if self.objects_of(module, executable):
-                self.relinked[executable] = self.made_in_scratch([objects.get(word, word) for word in link])
+            if own := self.objects_of(module, executable):
+                # The linker keeps the first copy of an inline function, which should be an optimised one.
+                words = [word for word in link if word not in own]
+                at = words.index("-o")
+                self.relinked[executable] = self.made_in_scratch([*words[:at], *(objects[file] for file in own), *words[at:]])
 
     def compiled(self, usual_object: str, folder: str) -> str:
         def moved(text: str) -> str:
@@ -75,7 +81,7 @@ class ModuleBuild(Build):
         *words, source = command_for(usual_object)
         unit = SCRATCH / Path(source).name
         unit.write_text(moved((ROOT / BUILD / source).read_text()))
-        return self.made_in_scratch([*map(moved, words), "-w", str(unit)])
+        return self.made_in_scratch([*map(moved, words), "-w", "-O0", str(unit)])
 
     def made_in_scratch(self, command: Sequence[str]) -> str:
         """Runs a command of the usual build with other output files, and returns the main one."""

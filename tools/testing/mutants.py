@@ -11,6 +11,7 @@ pass without the fault.
 """
 import argparse
 import math
+import random
 import re
 import subprocess
 import sys
@@ -23,7 +24,7 @@ from mutant_build import COPY, Build, BuildError, read_sources
 from mutant_cases import Case, Result
 from mutant_check import stale
 from mutant_list import ROOT, Mutant, Row, Sample, git, read_mutants, read_rows, sample, write_rows
-from mutant_module import ModuleBuild, module_of, rotating_module
+from mutant_module import ModuleBuild, module_of
 
 # What --search counts for a case that costs.txt does not list.
 LEAST_COST = 0.1
@@ -153,8 +154,8 @@ def parse_options() -> argparse.Namespace:
     tree = parser.add_mutually_exclusive_group()
     tree.add_argument("--at", metavar="COMMIT", help="take the code and the tests from this commit, not the working tree")
     tree.add_argument("--in-place", action="store_true", help="no copy and no switches: change, build and restore this tree")
-    tree.add_argument("--module", nargs="?", const="", metavar="NAME",
-                      help="no copy: the quick mutants of one core module, in the usual tests; without NAME the commit chooses")
+    tree.add_argument("--module", nargs="*", metavar="NAME",
+                      help="no copy: the quick mutants of one module, which the commit chooses among these (default: all)")
     parser.add_argument("--check", action="store_true", help="build nothing: check that each mutant fits and has a case")
     parser.add_argument("--jobs", type=int, default=1)
     options = parser.parse_args()
@@ -182,10 +183,12 @@ def build_of_tree(mutants: Sequence[Mutant], commit: str, options: argparse.Name
 def build_of_module(mutants: Sequence[Mutant], commit: str, options: argparse.Namespace) -> tuple[Build, list[Mutant]]:
     build = ModuleBuild(read_sources(None))
     quick = build.quick_mutants(mutants, read_rows()) or sys.exit("mutants: error: no mutant has a quick in-process case")
-    module = options.module or rotating_module(quick, commit)
+    known = sorted(set(map(module_of, quick)))
+    for name in options.module:
+        if name not in known:
+            sys.exit(f"mutants: error: '{name}' is not one of {', '.join(known)}")
+    module = random.Random(commit).choice(options.module or known)
     own = [mutant for mutant in quick if module_of(mutant) == module]
-    if not own:
-        sys.exit(f"mutants: error: '{module}' is not one of {', '.join(sorted(set(map(module_of, quick))))}")
     print(f"mutants: building {module} with {len(own)} of the {len(quick)} quick mutants", flush=True)
     build.add_switches(own)
     return build, choose(own, commit, options)

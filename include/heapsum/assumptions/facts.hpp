@@ -136,6 +136,8 @@ struct HiddenEntry {
   std::string owner;
   const classfile::Method* method;
   bool has_captures;  // it uses local variables of the method that made the object
+  bool
+      is_speculative;  // it belongs to a function that may reach a caller, but by no flow that is known
 };
 
 struct InputClasses;  // input_classes.hpp
@@ -188,6 +190,8 @@ class Facts {
   /// Returns the lambdas that may outlive the call that creates them.
   std::vector<Lambda> lasting_lambdas();
   std::vector<HiddenEntry> hidden_entries();
+  /// Each use of the functions that run this method is known, and none gives one to a caller.
+  bool is_confined(const classfile::Method& method);
   /// Returns the fields of a class that code may assign outside a non-private method of the same object.
   std::set<std::string> assigned_from_outside(const std::string& of);
   /// Returns the subclasses of `of` that inherit the method.
@@ -198,6 +202,8 @@ class Facts {
   /// A class initializer may call the method, at a time when the facts about static fields do not hold yet.
   bool runs_in_initialiser(const classfile::Method& method);
   bool is_recursive(const classfile::Method& method);
+  /// The method may do something else if assertions are disabled.
+  bool depends_on_assertions(const std::string& owner, const classfile::Method& method);
 
  private:
   struct Parts;

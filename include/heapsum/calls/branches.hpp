@@ -8,11 +8,12 @@
 // The n-th handler of a method adds "#hn". It is a goal, but is not counted as a branch. Handlers of any Throwable, which javac
 // writes for `finally` and for resources, have no name.
 //
-// The n-th write to a field of the class adds "#wn". It is no goal, but a test may show it.
+// The n-th write to an instance field, outside constructors, adds "#wn", and its redirection to null "#wnr". They are no goals, but
+// a test may show them.
 #pragma once
 
 #include <cstdint>
-#include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
@@ -34,24 +35,35 @@ struct Branch {
   [[nodiscard]] bool is_among(const Goals& goals) const;
 };
 
+struct Write {
+  std::string name{};
+  std::string file{}, field{};
+  std::uint32_t line = 0;
+};
+
+/// The class path must outlive it. One thread at a time may use it and its copies.
 class Branches {
  public:
   Branches() = default;
   Branches(programs::Api& api, const std::string& of_class);
 
   [[nodiscard]] const std::vector<Branch>& all() const { return all_; }
+  /// Returns the writes of the class, and those of the project that it may run.
+  [[nodiscard]] const std::vector<Write>& writes() const { return writes_; }
   /// Returns the branches of the methods among the goals, and of those that they may call.
   [[nodiscard]] std::vector<Branch> behind(const Goals& goals) const;
   /// Those branches, and the handlers of the same methods, are among `met`.
   [[nodiscard]] bool are_all_met(const Goals& goals, const Goals& met) const;
 
  private:
+  struct Nest;
+
   [[nodiscard]] Goals methods_behind(const Goals& goals) const;
-  void add(const classfile::ClassFile& c, const classfile::Method& m,
-           classfile::Hierarchy& hierarchy);
+  void add(const classfile::MethodPlace& place);
 
   std::vector<Branch> all_{}, handlers_{};
-  std::map<std::string, std::set<std::string>> callees_{};
+  std::vector<Write> writes_{};
+  std::shared_ptr<Nest> nest_{};
 };
 
 }  // namespace heapsum::calls

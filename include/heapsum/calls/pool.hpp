@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A pool of call sequences for one class. The planner of programs/drivers writes them, chance and the solver choose their values,
+// A pool of call sequences for one class. The planner of drivers writes them, chance and the solver choose their values,
 // and a JVM says which goals they meet. A sequence joins the pool if it meets a new goal.
 //
 // A deterministic program gets the same pool for the same requests. One thread at a time may use it.
@@ -13,9 +13,9 @@
 #include <heapsum/calls/branches.hpp>
 #include <heapsum/calls/samples.hpp>
 #include <heapsum/calls/schedule.hpp>
+#include <heapsum/drivers/drivers.hpp>
 #include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
-#include <heapsum/programs/drivers.hpp>
 #include <heapsum/programs/project.hpp>
 #include <heapsum/task/task.hpp>
 
@@ -23,10 +23,11 @@ namespace heapsum::calls {
 
 struct Sequence {
   programs::Entry entry{};
-  programs::DriverWish wish{};  // its values are given
-  programs::Driver driver{};
-  std::vector<programs::JavaStatement> statements{};
+  drivers::DriverWish wish{};  // its values are given
+  drivers::Driver driver{};
+  std::vector<drivers::JavaStatement> statements{};
   Goals shown{};  // the branches and writes that its results depend on, after Pool::find_effects
+  std::optional<jvm::Walk> walk{};  // in place of the wish and the driver
 };
 
 class Pool;
@@ -70,6 +71,16 @@ class Pool {
   /// Notes the branches and writes that each sequence shows, and adds the alternatives that show further ones. It ends the search.
   void find_effects(const cage::Patience& patience);
 
+  /// Adds the walks that take further branches or show further faults, as sequences of these entries. Returns the work.
+  task::Work walk_for_tests(const std::vector<programs::Entry>& entries, task::Work work,
+                            const cage::Patience& patience);
+  /// Returns walks that do not join the pool.
+  jvm::Fuzzed walk(const jvm::WalkWish& wish, const cage::Patience& patience) {
+    return fuzzer_.walk(wish, patience);
+  }
+  /// Returns what several runs of a sequence in varied surroundings have in common, and leaves the walks as they are.
+  std::optional<jvm::TestRun> varied_run(const Sequence& sequence, const cage::Patience& patience);
+
   [[nodiscard]] const std::vector<Sequence>& sequences() const { return sequences_; }
   [[nodiscard]] const Goals& goals() const { return goals_; }
   [[nodiscard]] const Branches& branches() const { return branches_; }
@@ -80,7 +91,7 @@ class Pool {
   [[nodiscard]] const std::string& trouble() const { return trouble_; }
 
   /// Returns the sequence of a wish whose values are given. It does not join the pool.
-  [[nodiscard]] std::optional<Sequence> sequence_of(const programs::DriverWish& wish) const;
+  [[nodiscard]] std::optional<Sequence> sequence_of(const drivers::DriverWish& wish) const;
   /// Runs each sequence once, with fresh static fields before the first. They may come from the pool of another version.
   Runs run(const std::vector<Sequence>& all, const cage::Patience& patience);
   /// Runs them several times, in other orders and on another JVM. Returns what all runs have in common.
@@ -97,9 +108,9 @@ class Pool {
 
   task::Work draw(const programs::Entry& entry, const Round& round, const Sampling& sampling,
                   const cage::Patience& patience);
-  task::Work solve(programs::DriverWish wish, task::Work work, const cage::Patience& patience);
-  void add(programs::DriverWish wish, const jvm::Fuzzed& fuzzed);
-  void add_differing(programs::DriverWish wish, const std::vector<jvm::TestRun>& own,
+  task::Work solve(drivers::DriverWish wish, task::Work work, const cage::Patience& patience);
+  void add(drivers::DriverWish wish, const jvm::Fuzzed& fuzzed);
+  void add_differing(drivers::DriverWish wish, const std::vector<jvm::TestRun>& own,
                      const std::vector<jvm::TestRun>& others);
   Goals shown_by(const Sequence& sequence, const cage::Patience& patience);
   Sequence shortened(Sequence sequence, const Goals& wanted, const cage::Patience& patience);
@@ -107,14 +118,14 @@ class Pool {
   programs::Api& api_;
   programs::JavaPlace place_;
   cage::Scratch folder_;
-  programs::Drivers drivers_;
+  drivers::Drivers drivers_;
   jvm::Fuzzer fuzzer_, other_;
   std::string class_{}, trouble_{};
   Branches branches_{};
   std::map<programs::Entry, Method> methods_{};
   StringCorpus strings_{};
   std::vector<Sequence> sequences_{};
-  std::vector<std::pair<programs::DriverWish, Goals>>
+  std::vector<std::pair<drivers::DriverWish, Goals>>
       alternatives_{};  // with their jumps and writes
   Goals goals_{};
 };

@@ -7,8 +7,8 @@
 #include <optional>
 
 #include <heapsum/calls/schedule.hpp>
+#include <heapsum/drivers/drivers.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
-#include <heapsum/programs/drivers.hpp>
 #include <heapsum/programs/project.hpp>
 
 namespace heapsum::calls {
@@ -23,14 +23,14 @@ Numbers numbers_after(Numbers before, jvm::Fuzzed::End end);
 struct Samples {
   std::uint32_t count = 0;
   Numbers numbers = Numbers::any;
-  std::optional<programs::DriverWish> prefix{};  // calls that built an object, for the solver
+  std::optional<drivers::DriverWish> prefix{};  // calls that built an object, for the solver
 
   /// Returns the wish of a further sample.
-  programs::DriverWish next(const programs::Entry& entry, const Round& round);
+  drivers::DriverWish next(const programs::Entry& entry, const Round& round);
 };
 
 /// Returns the wish whose earlier calls have the values of the best run, and whose last calls are symbolic.
-programs::DriverWish after_prefix(programs::DriverWish drawn, const jvm::Fuzzed& fuzzed);
+drivers::DriverWish after_prefix(drivers::DriverWish drawn, const jvm::Fuzzed& fuzzed);
 
 /// The strings that took new branches. Later searches start from them, so a parser is not explored from the beginning for
 /// each method and round.

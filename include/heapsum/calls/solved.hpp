@@ -17,7 +17,7 @@ struct Solved {
   task::Work work = 0;
 };
 
-Solved solved(const programs::Drivers& drivers, const programs::Driver& driver,
+Solved solved(const drivers::Drivers& drivers, const drivers::Driver& driver,
               const SolverWish& wish);
 
 }  // namespace heapsum::calls

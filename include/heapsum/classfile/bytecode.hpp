@@ -37,11 +37,6 @@ inline const MethodRef& called(const ClassFile& file, const Instruction& i) {
 /// Returns the method that links the call site; null if its handle names a field.
 const MethodRef* bootstrap_of(const ClassFile& file, const InvokeDynamic& site);
 
-/// Returns the method that the instruction calls, or that its lambda or method reference runs; else null.
-const MethodRef* method_named_by(const ClassFile& file, const Instruction& i);
-/// The condition of some `assert` in the code stores or calls, so the code may do something else without -ea.
-bool has_assertion_with_effects(const ClassFile& file, const Code& code);
-
 /// Counted in words, of which a long or a double has two.
 struct StackEffect {
   std::size_t takes, puts;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The closure of the states that the constructors and methods of a Java class build (docs/linked.md).
 //
-// Every member runs symbolically from every state, until no new state of at most kNodes objects of each class appears. A state
+// Every member runs symbolically from every state, until no new state within a bound on the objects of each class appears. A state
 // keeps all fields and forgets only facts, so the states cover those of all call sequences. Whatever the search cannot follow is
 // an obstacle, and evidence with an obstacle shows only the failures that it has.
 #pragma once
@@ -14,12 +14,18 @@
 #include <vector>
 
 #include <heapsum/base/budget.hpp>
-#include <heapsum/programs/drivers.hpp>
+#include <heapsum/drivers/call_drivers.hpp>
+#include <heapsum/drivers/drivers.hpp>
 #include <heapsum/report/check.hpp>
 
 namespace heapsum::closure {
 
-inline constexpr std::uint32_t kNodes = 5;
+/// The bound on the objects of a class begins at the first, and may be raised to the second.
+inline constexpr std::uint32_t kNodes = 5, kMostNodes = 20;
+/// With --inputs built, a length that the caller chooses takes each value up to this.
+inline constexpr int kChosenLength = 4;
+/// In Site::thrown, for an invariant that does not hold. A run without an end has an empty string there.
+inline constexpr std::string_view kBrokenInvariant = "-";
 
 using Rule = report::StateSearch::Rule;
 
@@ -43,6 +49,8 @@ struct Obstacle {
   std::string why{};   // it continues `what` to a sentence
   /// If set, this method changes no state, and the obstacle concerns only its own failures.
   const classfile::Method* only_for = nullptr;
+
+  [[nodiscard]] std::string sentence() const { return what.empty() ? why : what + " " + why; }
 };
 
 /// A failure in some state that is not due to the arguments of its call.
@@ -51,6 +59,8 @@ struct Reached {
   Site site{};
   bool is_odd = false;  // an earlier call passes null, or a call is of an internal helper
   std::optional<report::Defect> confirmed{};  // with its calls
+  /// The calls pass an object of the structure, set a node, or end by advancing an iterator, so they may break a rule that the class only documents.
+  bool may_be_misuse = false;
 };
 
 struct Evidence {
@@ -63,9 +73,16 @@ struct Evidence {
   std::vector<Obstacle> obstacles{};
   std::set<const classfile::Method*> called{};
   std::set<Line> lines{};            // that ran
-  std::set<std::string> bounded{};   // the classes of which a call left too many objects
+  std::set<std::string> bounded{};   // those of which a call left too many: "Line.Cell objects"
   std::set<std::string> counters{};  // fields that are trusted not to overflow
   bool has_writable_fields = false;  // callers can build states of the owner without a call
+  bool has_endless_path = false;     // a loop or a recursion was cut
+  std::set<std::string>
+      bounds{};  // those beside `nodes` that left something out: "one detached handle"
+  std::set<report::TrustedFact> trusted{};
+  std::set<std::string> refused_with{};  // the exceptions that the labels blame on the caller
+  std::set<std::string> helpers{};       // that ran only as the public members call them
+  std::set<std::string> invariants{};    // those of the request that ran
 
   /// Only calls build the owner's states, the search got beyond trivial ones, the line ran, and it did not fail in this way.
   [[nodiscard]] bool is_outside(const Site& site) const;
@@ -73,6 +90,10 @@ struct Evidence {
   [[nodiscard]] report::StateSearch about(const classfile::Method* method,
                                           const std::vector<Site>& sites,
                                           std::size_t findings) const;
+  /// Returns why calls that end in the method may fail in more than the confirmed ways. Null stands for all methods.
+  [[nodiscard]] std::vector<Obstacle> doubts(const classfile::Method* method) const;
+  /// Returns the sentence that holds if there is no doubt and no failure, of all methods or of the named one.
+  [[nodiscard]] std::string claim(const std::string& method) const;
 };
 
 struct Replayed {
@@ -80,9 +101,16 @@ struct Replayed {
   std::uint64_t work = 0;
 };
 
+enum class Aim : std::uint8_t {
+  labels,      // tell whether calls reach the suspects, within the first bound
+  suspects,    // the same, but raise the bound until their lines have run
+  any_failure  // of public calls, under the trusted facts of --inputs built
+};
+
 struct Request {
-  std::string owner{};                           // an internal name
-  std::set<const classfile::Method*> methods{};  // all their failures are replayed
+  std::string owner{};  // an internal name
+  std::set<const classfile::Method*>
+      methods{};  // all their failures are replayed; empty: those of every method
   /// These are replayed in any method. The search ends once all are confirmed.
   std::set<Site> suspects{};
   std::set<Site> known{};  // they need no replay
@@ -92,15 +120,22 @@ struct Request {
   std::function<bool(const std::string&)> is_library{};
   std::function<report::Label(const report::Cause&)> label{};
   /// Looks for values with which the driver fails at the site.
-  std::function<Replayed(const programs::Driver&, const Site&)> replay{};
+  std::function<Replayed(const drivers::Driver&, const Site&, const drivers::Callable& last)>
+      replay{};
+  Aim aim = Aim::labels;
+  std::vector<std::string> invariants{};  // as --assume-method names them
 };
 
 /// Returns the class whose states a method of this one runs in: itself, or the one that hands out its objects.
 std::string structure_of(programs::Api& api, const std::string& owner);
 /// The fields of the class lead to a class outside the JDK, or in its own file, that refers to itself.
 bool is_linked(programs::Api& api, const std::string& owner);
+/// Returns those classes, and their subclasses in the owner's nest.
+std::set<std::string> nodes_of(programs::Api& api, const std::string& owner);
+/// The method is static, and neither a parameter nor a static field gives it a state that calls build.
+bool is_stateless(programs::Api& api, const classfile::ClassFile& c, const classfile::Method& m);
 
 /// The result depends on the clock only if the budget's deadline passes.
-Evidence close(programs::Api& api, const programs::Drivers& drivers, const Request& request);
+Evidence close(programs::Api& api, const drivers::Drivers& drivers, const Request& request);
 
 }  // namespace heapsum::closure

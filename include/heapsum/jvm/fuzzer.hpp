@@ -61,6 +61,45 @@ struct Campaign {
   std::set<std::int64_t> numbers{};  // half of the numbers are among these
 };
 
+/// A request for random walks over the members of a class (docs/decisions/0030-random-walks.md).
+struct WalkWish {
+  enum class Aim : std::uint8_t {
+    differences,    // to the other version; `names` are the methods that may be to blame
+    other_results,  // the same, but another exception in place of the old one is none
+    tests,  // `names` are the goals that are met, and "shows FAULT" for each fault that is noticed
+    failures,  // `names` are the members that may create the instance
+    law,       // the same for breaches of the collection law
+    as_before  // the walks of the last request go on
+  };
+
+  Aim aim = Aim::as_before;
+  std::string of{};
+  std::uint64_t work = 0;
+  std::set<std::string> names{};
+  std::set<std::string> open{};     // members that callers use although they are not public
+  std::set<std::string> watched{};  // classes whose writes count beside those of the measured one
+  std::string other_class_path{};
+  bool has_null = false;
+  Strings strings{};  // they join the constants of the code, as the numbers do
+  std::set<std::int64_t> numbers{};
+};
+
+/// A shrunk walk.
+struct Walk {
+  struct Call {
+    std::string member{};  // "p/C.m(I)V", with the declared type of the receiver
+    std::string statement{}, expression{}, variable{};  // in Java
+    std::string result{};                               // a descriptor
+  };
+
+  std::string code{};     // for Fuzzer::repeat_walk
+  std::size_t focus = 0;  // the call that has the cause
+  std::vector<std::string>
+      names{};  // the methods to blame, the likeliest first, or the faults that it notices
+  std::vector<Call> calls{}, typed_calls{};  // javac may refuse those with type arguments
+  std::optional<FailedRun> failure{};
+};
+
 struct Fuzzed {
   enum class End : std::uint8_t {
     done,
@@ -83,6 +122,8 @@ struct Fuzzed {
   std::vector<FailedRun> failures{};
   std::vector<TestRun> tests{};  // that met a goal for the first time since reset()
   std::vector<TestRun> samples{};
+  std::vector<Walk> walks{};
+  std::uint64_t work = 0;   // of walks
   bool is_refused = false;  // the sandbox refused something, so a run would do more without it
 };
 
@@ -127,12 +168,17 @@ class Fuzzer {
   std::vector<FailedRun> with_ordinary_values(const DriverClasses& driver, const Draws& draws,
                                               const cage::Patience& patience);
 
+  /// Walks on classes of their own. The search for differences returns at the first new one.
+  Fuzzed walk(const WalkWish& wish, const cage::Patience& patience);
+  /// Runs a walk among the drivers. A call that throws has a Reading::kThrown with the exception's name, or "-" if it does not end.
+  std::optional<TestRun> repeat_walk(const std::string& code, const cage::Patience& patience);
+
  private:
   Fuzzed ask(const DriverClasses& driver, const std::string& request,
              const cage::Patience& patience);
 
   std::unique_ptr<HelperSession> session_;
-  std::string measured_{};
+  std::string class_path_{}, measured_{};
   bool is_reset_ = false;
   int order_ = 0;
 };

@@ -60,6 +60,7 @@ struct Diff {
   std::vector<Report<Format>> reports{};
   bool quiet = false;
   When progress = When::automatic;
+  std::string certificate{};  // a file
 };
 
 struct Effects {
@@ -90,7 +91,7 @@ struct Compare {
   TableFormat format = TableFormat::text;
   std::string output{}, plot{};  // plot: an SVG file; empty: none
   std::vector<Report<TableFormat>> reports{};
-  bool quiet = false;
+  bool quiet = false, stats = false;
   When progress = When::automatic;
 };
 

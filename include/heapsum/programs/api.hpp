@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -13,6 +14,10 @@
 #include <vector>
 
 #include <heapsum/classfile/hierarchy.hpp>
+
+namespace heapsum::analysis {
+class CallGraph;
+}
 
 namespace heapsum::programs {
 
@@ -41,8 +46,18 @@ class Api {
   Api(classfile::ClassPath& classes, std::vector<std::string> own, Access access,
       const std::vector<std::string>& beside = {});
 
+  Api(const Api&) = delete;
+  Api& operator=(const Api&) = delete;
+
   [[nodiscard]] Access access() const { return access_; }
   classfile::Hierarchy& hierarchy() { return hierarchy_; }
+  /// Its own classes are those of the program and those beside them.
+  analysis::CallGraph& calls() { return *calls_; }
+  classfile::MethodPlace place(const classfile::ClassFile& c, const classfile::Method& m) {
+    return {
+        c.name == classfile::kObject ? &hierarchy_.object() : &hierarchy_.find(std::string(c.name)),
+        &m};
+  }
   /// Returns null if the class is missing or unreadable.
   const classfile::ClassFile* find(std::string_view name);
   /// Code in the package, such as "p/q", can name the class.
@@ -68,6 +83,7 @@ class Api {
   classfile::Hierarchy hierarchy_;
   std::vector<std::string> own_;
   Access access_;
+  std::shared_ptr<analysis::CallGraph> calls_{};
   bool has_own_producers_ = false;
   std::set<const classfile::Method*> inner_{};  // a public method leads to them
   std::set<const classfile::ClassFile*> indexed_{};

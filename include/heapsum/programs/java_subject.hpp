@@ -80,7 +80,8 @@ class JavaSubject {
   /// A private method, or one of a private or anonymous class, that callers reach through a returned object.
   struct Hidden {
     std::string owner, entry;
-    bool has_captures;  // it uses local variables of the method that made the object
+    bool has_captures;            // it uses local variables of the method that made the object
+    bool is_speculative = false;  // as in assumptions::HiddenEntry
   };
   /// Returns those of its file that can fail.
   std::vector<Hidden> hidden_methods();

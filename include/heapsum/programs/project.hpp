@@ -33,6 +33,7 @@ struct Entry {
 struct Entries {
   std::vector<Entry> methods{};
   std::vector<LeftOut> left_out{};
+  std::set<Entry> speculative{};  // as in assumptions::HiddenEntry
 };
 
 /// It names more than one source file, class file or class.
@@ -72,6 +73,8 @@ class Project {
   [[nodiscard]] Entries declared(const std::string& file) const;
   /// Returns the methods that `check` starts in: the declared ones, those behind returned objects, and inherited ones.
   [[nodiscard]] Entries entries(const std::string& file) const;
+  /// The user has asked for whole files, and not for an entry, one class or a selection.
+  [[nodiscard]] bool has_all_entries() const;
   /// Returns the methods that can fail and are not among `reached`, as "p.C.m". Empty if only some methods are selected.
   [[nodiscard]] std::vector<std::string> methods_beyond(
       const std::set<const classfile::Method*>& reached) const;

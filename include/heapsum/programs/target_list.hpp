@@ -22,6 +22,7 @@ struct TargetList {
   std::string file{};  // as the user named it
   std::vector<Entry> methods{};
   std::vector<LeftOut> left_out{};
+  std::set<Entry> speculative{};  // as in assumptions::HiddenEntry
   /// Returns the target of one of `methods`, or an error that is ready to print. Several threads may call it at once.
   std::function<Made(std::size_t, const lower::Demand&)> target{};
   std::shared_ptr<Project> project{};          // null: Javalite

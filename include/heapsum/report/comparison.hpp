@@ -53,7 +53,18 @@ struct ComparisonRow {
   std::string note{};                // failed, skipped: why
   std::optional<Figures> figures{};  // none: failed, skipped
   std::optional<RepeatedTime>
-      time{};  // with --repeat, if all runs finished; the figures are of the middle run
+      time{};            // with --repeat, if all runs finished; the figures are of the middle run
+  std::string column{};  // the name that --column gave; empty for a policy of --modes
+
+  [[nodiscard]] const std::string& name() const { return column.empty() ? mode : column; }
+};
+
+/// A configuration that --column added.
+struct ComparisonColumn {
+  std::string name, mode;
+  std::string flags;  // its own options, as on a command line
+  /// Its options keep the flows of its policy, so a difference from the other columns needs an explanation.
+  bool keeps_flows = true;
 };
 
 /// How many times what `summary` needed at the same bound. Of a row that was stopped: at least.
@@ -78,8 +89,11 @@ struct Comparison {
   Options options{};  // of all rows; their bounds are in the rows
   std::vector<ComparisonRow> rows{};
   std::optional<std::uint32_t> repeat{};  // runs of each row, if the user gave a number
-  /// With --estimate, by mode and k.
+  /// With --estimate, by the name of the row and k.
   std::optional<std::map<std::pair<std::string, std::uint32_t>, PathEstimate>> estimates{};
+  std::vector<ComparisonColumn> columns{};
+  std::string flags{};  // the given options that may change a figure in any row
+  bool has_listed_sets = false;
 };
 
 /// One comparison for each program and scope, with the same modes. Never empty.
@@ -87,6 +101,8 @@ using Comparisons = std::span<const Comparison>;
 
 /// "finished", "timeout", …
 const char* word(ComparisonRow::Status status);
+/// Returns null for a policy of --modes.
+const ComparisonColumn* column_of(const Comparison& comparison, const ComparisonRow& row);
 /// 0 where nothing was counted.
 template <typename Key, typename Like>
 std::uint64_t count_of(const std::map<Key, std::uint64_t>& counts, const Like& key) {
@@ -109,6 +125,9 @@ std::string k_text(std::uint32_t k);
 /// "Node=2 Tree=1"
 std::string scope_text(const Comparison& comparison);
 
+/// Returns the finished rows that should have equally many flows, by k.
+std::map<std::uint32_t, std::vector<const ComparisonRow*>> comparable_rows(
+    const Comparison& comparison);
 /// Returns a line for each k at which the modes found different numbers of flows, with the numbers and the reason.
 std::vector<std::string> flow_differences(const Comparison& comparison);
 
@@ -124,8 +143,10 @@ void write_json(Comparisons all, std::ostream& out);
 /// A line for each program and bound, with the modes side by side [ehs 2016, table 1]. So is the text of several comparisons.
 void write_markdown(Comparisons all, std::ostream& out);
 void write_latex(Comparisons all, std::ostream& out);
+/// A text table for each comparison, with the queries that each stage of the solver answered.
+void write_stages(Comparisons all, std::ostream& out);
 enum class PlotFormat : std::uint8_t { svg, png, pdf };
 /// Seconds and paths against k, logarithmic: gnuplot makes a picture of it on its standard output.
-void write_plot(const Comparison& comparison, PlotFormat format, std::ostream& out);
+void write_plot(Comparisons all, PlotFormat format, std::ostream& out);
 
 }  // namespace heapsum::report

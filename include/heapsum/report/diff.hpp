@@ -27,11 +27,13 @@ struct Derivation {
 inline constexpr const char* kRelated = "related";
 inline constexpr const char* kRelatedWithinBounds = "related within bounds";
 inline constexpr const char* kRelatedOnSamples = "related on samples";
+inline constexpr const char* kCertified = "certified";
 inline constexpr const char* kDisagreement = "disagreement";
 inline constexpr const char* kNotAllCompared = "inconclusive";
 
 inline bool is_related(const std::string& verdict) {
-  return verdict == kRelated || verdict == kRelatedWithinBounds || verdict == kRelatedOnSamples;
+  return verdict == kRelated || verdict == kRelatedWithinBounds || verdict == kRelatedOnSamples ||
+         verdict == kCertified;
 }
 
 /// The counts of sampled walks.
@@ -43,6 +45,14 @@ struct SampledPaths {
   std::uint64_t given_up = 0;
   std::uint32_t depth = 0;  // of the deepest input
   std::uint64_t work = 0;
+};
+
+/// The counts of --certify.
+struct CertifiedPaths {
+  std::uint64_t paths = 0, witnesses = 0;
+  std::uint64_t refuted = 0;                    // queries
+  std::map<std::string, std::uint64_t> open{};  // checks without an answer, by their reason
+  std::uint64_t unsupported = 0;                // paths
 };
 
 struct DiffFindings {
@@ -67,6 +77,7 @@ struct DiffFindings {
   std::optional<SampledPaths> sampled{};
   std::string
       to_accept{};  // the value of --accept, if only cuts keep the policies from being related
+  std::optional<CertifiedPaths> certified{};
 };
 
 /// The result of `diff --random`.
@@ -91,6 +102,7 @@ struct RandomDiffFindings {
   std::string sets{};
   SampledPaths sampled{};  // of all programs
   bool has_only_samples = false;
+  std::optional<CertifiedPaths> certified{};  // of the certified programs
 };
 
 /// A side of the comparison: its name and the table of its formulas.

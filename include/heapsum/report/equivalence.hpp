@@ -69,6 +69,7 @@ struct EquivFindings {
   Grounds grounds{};
   std::vector<DifferenceTests> tests{};
   double seconds = 0;
+  std::size_t edits = 0;  // the changed methods of Java, by which the text chooses its length
 };
 
 const char* word(EquivVerdict verdict);
@@ -77,7 +78,7 @@ std::string headline(const VersionDifference& difference);
 
 struct EquivStyle {
   bool color = false;
-  bool verbose = false;  // long conditions in full
+  bool verbose = false;  // each difference, each row, and long conditions in full
 };
 void write_text(const VersionDifference& difference, const EquivStyle& style, std::ostream& out);
 void write_text(const EquivFindings& findings, const EquivStyle& style, std::ostream& out);

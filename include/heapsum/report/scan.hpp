@@ -33,6 +33,15 @@ struct ScannedMethod {
   std::string obstacle{};    // why one of the two is false, if that is known
 };
 
+/// The search of the states that the public calls of a linked class build.
+struct ScannedStates {
+  std::string of;           // "p.C"
+  std::uint32_t nodes = 0;  // as in StateSearch
+  std::uint64_t states = 0;
+  std::string open{};                  // why it does not show that no calls fail; empty: it does
+  std::vector<std::string> trusted{};  // the names of facts
+};
+
 struct ScanFindings {
   std::string tool_version{}, solver_version{};
   std::string file{};
@@ -50,6 +59,7 @@ struct ScanFindings {
   double seconds = 0;
   std::size_t laws = 0;                      // that apply to the classes
   std::vector<std::string> untested_laws{};  // each with the reason
+  std::vector<ScannedStates> states{};
 
   /// Leaves out those of the baseline.
   [[nodiscard]] std::size_t count(Label label) const;

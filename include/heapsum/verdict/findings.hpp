@@ -15,8 +15,18 @@ namespace heapsum::verdict {
 using FindingKey = std::tuple<std::string, std::uint32_t, std::uint32_t, std::string, std::string>;
 FindingKey key_of(report::OutcomeKind kind, const report::PlaceInSource& where);
 
+/// Two analyses have met one failure. They ran different programs, and a JVM knows only the line, so the keys may differ.
+bool is_same_failure(const report::Defect& found, const report::Defect& by_calls);
+/// The same for the source locations alone.
+bool may_be_at(const report::PlaceInSource& seen, const report::PlaceInSource& where);
+/// Returns the user's innermost class on the stack, or an empty string.
+std::string failing_class(const report::Cause& cause);
+
 /// Returns a row for each table, the properties and defects of all, and the verdict of the run.
 report::CheckFindings conclusion(std::vector<Table> tables);
+
+/// The verdicts become those without the excused defects.
+void count_only_failing(report::CheckFindings& findings);
 
 /// Callers can reach the property through a method that was not checked.
 void reopen(report::Property& property);

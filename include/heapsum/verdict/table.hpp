@@ -24,16 +24,9 @@ struct Open {
   [[nodiscard]] bool has_gap_of_search() const;
 };
 
-/// It is an aggregate for the sake of cluster/codec.hpp. Others change only the labels and paths of what it holds.
-struct Table {
-  std::optional<Searched> search{};
-  std::vector<Proved> proofs{};
-  std::vector<Confirmed> confirmed{};
-  std::vector<Unconfirmed> unconfirmed{};
-  std::vector<Premise> premises{};
-  std::vector<Note> notes{};
-  std::optional<Built> built{};
-
+/// Others add evidence, and change only how it is shown: the labels of defects, the paths of files and the options.
+class Table {
+ public:
   /// A table has one search, and one proof of each kind. A further search gets a table of its own, which inherits from this.
   void add(Searched evidence);
   void add(Proved evidence);
@@ -42,11 +35,30 @@ struct Table {
   void add(Built evidence);
   void add(Premise evidence);
   void add(Note evidence);
+  /// The search has left out something that it did not know of.
+  void add(Gap omission);
+  /// The search was given up for this reason, which then stands for all its gaps. No proof discharges it.
+  void give_up(std::string why);
 
   /// A search that came to its end has decided the unconfirmed failures of an earlier one, and has its own counterexamples.
-  enum class Inherited : std::uint8_t { new_defects, all_failures };
+  enum class Inherited : std::uint8_t { new_defects, all_defects, all_failures };
   /// Takes the failures of another search of the method.
   void inherit(Table other, Inherited what);
+
+  [[nodiscard]] const std::optional<Searched>& search() const { return held_.search; }
+  [[nodiscard]] const std::vector<Proved>& proofs() const { return held_.proofs; }
+  [[nodiscard]] const std::vector<Confirmed>& confirmed() const { return held_.confirmed; }
+  [[nodiscard]] const std::vector<Unconfirmed>& unconfirmed() const { return held_.unconfirmed; }
+  [[nodiscard]] const std::vector<Premise>& premises() const { return held_.premises; }
+  [[nodiscard]] const std::vector<Note>& notes() const { return held_.notes; }
+  [[nodiscard]] const std::optional<Built>& built() const { return held_.built; }
+
+  /// Returns the confirmed defects, for their labels and excuses. The pointers last until evidence is added.
+  std::vector<report::Defect*> defects();
+  /// Returns each source location in the evidence.
+  std::vector<report::PlaceInSource*> locations();
+  /// Returns the options that the row shows. The table has a search.
+  report::Options& options() { return held_.search.value().row.options; }
 
   [[nodiscard]] Open open() const;
   /// Failures of which only the line is known would leave a property open, or the table lists none.
@@ -57,6 +69,25 @@ struct Table {
   [[nodiscard]] std::vector<report::Property> properties() const;
   /// Returns the row of the report, with its verdict and sentences.
   [[nodiscard]] report::MethodCheck row() const;
+
+  /// For cluster/codec.hpp.
+  template <typename Archive>
+  void serialize(Archive& archive) {
+    archive(held_);
+  }
+
+ private:
+  struct Held {
+    std::optional<Searched> search{};
+    std::vector<Proved> proofs{};
+    std::vector<Confirmed> confirmed{};
+    std::vector<Unconfirmed> unconfirmed{};
+    std::vector<Premise> premises{};
+    std::vector<Note> notes{};
+    std::optional<Built> built{};
+  };
+
+  Held held_{};
 };
 
 /// Returns the table of a method that no analysis has seen.

@@ -51,9 +51,10 @@ TEST(Estimate, IsMarkedInEachFormatAndFollowsTheOtherColumns) {
   const auto heading = [](const std::string& more) {
     return lines_of(shell(kStopped + "--format csv " + more).out).at(0);
   };
-  EXPECT_EQ(
-      heading("--estimate"),
-      heading("") + ",estimated_paths,estimate_kind,estimate_relative_error,estimate_to_summary");
+  std::string expected = heading("");
+  expected.insert(expected.rfind(",column,configuration"),
+                  ",estimated_paths,estimate_kind,estimate_relative_error,estimate_to_summary");
+  EXPECT_EQ(heading("--estimate"), expected);
 }
 
 TEST(Estimate, IsMarkedInThePlot) {

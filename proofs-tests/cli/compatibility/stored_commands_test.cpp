@@ -21,7 +21,7 @@ using nlohmann::json;
 using Words = std::vector<std::string>;
 
 const std::string kFirst = "d20668d8", kSecond = "52aa4308", kThird = "bea84b5e",
-                  kFourth = "eb4ef6c3", kFifth = "583b551d";
+                  kFourth = "eb4ef6c3", kFifth = "583b551d", kSixth = "2973d9c8";
 
 std::filesystem::path release(const std::string& commit = kFirst) {
   return root() / "proofs-tests/cli/compatibility" / commit;
@@ -167,6 +167,7 @@ TEST(Compatibility, StoredCommandsGiveTheirExitCodesKeysAndColumns) {
   EXPECT_EQ(try_each(kThird, "commands.json", Language::javalite), 3U);
   EXPECT_EQ(try_each(kFourth, "commands.json", Language::javalite), 5U);
   EXPECT_EQ(try_each(kFifth, "commands.json", Language::javalite), 5U);
+  EXPECT_EQ(try_each(kSixth, "commands.json", Language::javalite), 7U);
 }
 
 TEST(Compatibility, StoredCommandsOnJavaDoToo) {
@@ -192,6 +193,11 @@ TEST(Compatibility, StoredBaselinesOfCheckApplyAndTestsWithoutAChecksumAreKept) 
 TEST(Compatibility, StoredBaselinesExcuseOnlyTheirClauseAndUneditedTestsAreReplaced) {
   HS_NEEDS_JDK();
   EXPECT_EQ(try_each(kFifth, "commands.json", Language::java), 13U);
+}
+
+TEST(Compatibility, StoredSearchesOfStatesBaselinesAndTestsOfEquivKeepWorking) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(try_each(kSixth, "commands.json", Language::java), 9U);
 }
 
 TEST(Compatibility, StoredQueriesHaveTheSameAnswersOnAStoredSummaryAndANewOne) {

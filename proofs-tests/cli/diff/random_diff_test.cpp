@@ -11,6 +11,12 @@ namespace {
 
 using nlohmann::json;
 
+TEST(RandomDiff, CountsTheRulesInTextWithoutNamingThem) {
+  const ToolRun run = shell("heapsum diff --random 5");
+  EXPECT_TRUE(says(run, "rules, which --format json lists\nno disagreement\n")) << run.out;
+  EXPECT_FALSE(says(run, "ceks/")) << run.out;
+}
+
 TEST(RandomDiff, FindsNoDisagreementAndCountsTheRulesOfBothPolicies) {
   const ToolRun run = shell("heapsum diff --random 60 --format json");
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;

@@ -95,7 +95,7 @@ TEST(EveryCommand, ColoursItsErrorsOnRequest) {
 
 TEST(View, TakesEveryOptionOfCheckAndGivesItsVerdict) {
   const Words of_view = options_of("view");
-  const Words filters{"--show", "--fail-on", "--baseline", "--write-baseline"};
+  const Words filters{"--show", "--fail-on", "--baseline", "--write-baseline", "--inputs"};
   for (const std::string& option : options_of("check"))
     EXPECT_NE(has(of_view, option), has(filters, option)) << option;
   const ScratchFolder folder;

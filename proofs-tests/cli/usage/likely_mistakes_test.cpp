@@ -60,5 +60,36 @@ TEST_F(LikelyMistakes, AMethodWithoutTheBracketsOfItsListGetsOneError) {
   EXPECT_EQ(run.err.find("error:"), run.err.rfind("error:")) << run.err;
 }
 
+TEST_F(LikelyMistakes, AMistypedEntryIsNotBlamedOnALineOfTheFile) {
+  for (const std::string entry : {"gett", "Cell.gett", "Cel.get"})
+    EXPECT_TRUE(ends(folder_.run("heapsum run cell.javalite --entry " + entry), 2,
+                     "cell.javalite: error: "));
+  folder_.write("bad.javalite", "(((class C () ((int get x)))) (C get))");
+  EXPECT_TRUE(
+      ends(folder_.run("heapsum run bad.javalite --entry get"), 2, "bad.javalite:1:25: error: "));
+}
+
+TEST_F(LikelyMistakes, ADeliberateThrowNamesFailOnWhichMakesItAWarning) {
+  folder_.write("T.java", R"(public class T {
+    public static void refuse(int n) { if (n < 0) throw new IllegalArgumentException(); }
+    public static int divide(int n) { return 7 / n; } })");
+  const std::string line = "heapsum check T.java -j 1 --max-work 500000";
+  EXPECT_TRUE(ends(folder_.run(line + " --entry refuse"), 10, "--fail-on bug keeps them"));
+  const ToolRun both = folder_.run(line + " --fail-on bug");
+  EXPECT_TRUE(ends(both, 10, "T.java:2: warning: uncaught exception"));
+  EXPECT_TRUE(ends(both, 10, "T.java:3: error: division"));
+  EXPECT_FALSE(says(both, "hint: "));
+}
+
+TEST_F(LikelyMistakes, EqualsShowsAClassTestOnlyIfItsArgumentMayHaveAnotherClass) {
+  folder_.write("T.java", R"(class T {
+    static void text(String word) { assert !"go".equals(word); }
+    static void any(Object word) { assert !"go".equals(word); } })");
+  const ToolRun text = folder_.run("heapsum run T.java --entry text");
+  EXPECT_TRUE(ends(text, 0, "word.length() = 2"));
+  EXPECT_FALSE(says(text, "is a String")) << text.out;
+  EXPECT_TRUE(ends(folder_.run("heapsum run T.java --entry any"), 0, "word is a String"));
+}
+
 }  // namespace
 }  // namespace heapsum::testing::likely_mistakes_test

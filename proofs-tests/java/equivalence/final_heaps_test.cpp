@@ -116,7 +116,7 @@ TEST_F(FinalHeaps, ARemovalWithAnyNameDrainsAQueueAlsoBehindABridge) {
 TEST_F(FinalHeaps, EquivShowsAPathThroughObjectsAsCallsWithTestsThatFail) {
   versions(kRing, kWrongRing);
   const ToolRun found = run("bounded equiv old new --tests heapsum-tests");
-  for (const char* words : {".hasNext()\n  old     returns true\n",
+  for (const char* words : {"iterator.next()\n  old     returns 1\n",
                             ".getParent()\n  old     returns the object at trie\n"})
     EXPECT_TRUE(ends(found, 10, words));
   EXPECT_TRUE(ends(run("junit new 'SEquivTest S_TrieEquivTest'"), 1, "Tests run: 2,  Failures: 2"))
@@ -228,12 +228,14 @@ TEST_F(FinalHeaps, AnInitializerAffectsItsClassOnlyIfItMayRunTheEdit) {
       {"new TreeSet<>(Arrays.asList(new Other(), new Other()))", false},
       {"Collections.max(Arrays.asList(new S(), new S()))", true},
       {"new TreeSet<>(Other.KNOWN)", true},
+      {"new TreeSet<>(Other.NAMES)", false},
       {"((Comparable<S>) new S()).compareTo(null)", true},
       {"((Other) new Heir()).rank()", true}};
   for (const auto& [value, runs_edit] : initializers) {
     versions(R"(import java.util.*;
       class Other implements Comparable<Other> {
-        static List<Object> KNOWN = new ArrayList<>();
+        static List<Object> KNOWN = new ArrayList<>(), NAMES = new ArrayList<>();
+        static void learn() { KNOWN.add(new S()); NAMES.add("a"); }
         public int compareTo(Other o) { return 1; }
         int rank() { return 0; }
       }

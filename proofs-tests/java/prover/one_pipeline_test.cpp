@@ -32,12 +32,12 @@ ToolRun in(const ScratchFolder& folder, const std::string& words) {
       folder.path(), words));
 }
 
-void expect_same_verdicts(const std::filesystem::path& source, const std::set<int>& exit_codes) {
+void expect_same_verdicts(const std::filesystem::path& source, int exit_code) {
   SCOPED_TRACE(source.filename().string());
   const ScratchFolder folder;
   const std::string file = folder.write("src/" + source.filename().string(), bytes_of_file(source));
   const ToolRun plain = in(folder, "check " + file);
-  EXPECT_TRUE(exit_codes.contains(plain.exit_code)) << plain.exit_code << plain.err;
+  EXPECT_EQ(plain.exit_code, exit_code) << plain.err;
   const Verdicts expected = verdicts_in(plain.out);
   for (const std::string& words :
        {std::string("check src"), "view -o page.html " + file,
@@ -52,19 +52,23 @@ std::filesystem::path programs_folder() { return root() / "proofs-tests/java/pro
 
 TEST(OnePipeline, AProofAndADefectAreTheSameEverywhere) {
   HS_NEEDS_JDK();
-  expect_same_verdicts(programs_folder() / "correct/Unquote.java", {0});
-  expect_same_verdicts(programs_folder() / "faulty/UnquoteWrong.java", {10});
+  expect_same_verdicts(programs_folder() / "correct/Unquote.java", 0);
+  expect_same_verdicts(programs_folder() / "faulty/UnquoteWrong.java", 10);
 }
 
 class EachProgram : public ::testing::TestWithParam<std::string> {};
 
-/// The fault of a program may lie beyond the search, which leaves it inconclusive.
+/// The search does not reach these faults, which leaves the programs inconclusive.
+const std::set<std::string> kFaultsBeyondTheSearch{"LookupWrong", "SuggestionsWrong",
+                                                   "WordCountsWrong"};
+
 TEST_P(EachProgram, HasTheSameVerdictsEverywhere) {
   HS_NEEDS_JDK();
   const bool is_faulty = GetParam().ends_with("Wrong");
+  const int if_faulty = kFaultsBeyondTheSearch.contains(GetParam()) ? 5 : 10;
   expect_same_verdicts(
       programs_folder() / (is_faulty ? "faulty" : "correct") / (GetParam() + ".java"),
-      is_faulty ? std::set{5, 10} : std::set{0});
+      is_faulty ? if_faulty : 0);
 }
 
 std::set<std::string> program_names() {

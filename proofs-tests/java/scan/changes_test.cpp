@@ -94,8 +94,7 @@ TEST_F(Changes, ManyCallsAConstantOfTheJdkAndAReturnedIteratorShowDifferences) {
     })",
            "s/77/78/");
   const ToolRun found = run("heapsum equiv old new -j 1 --max-work 4000000");
-  for (const char* calls :
-       {"s.add();\n          s.sheets()\n", "IsoFields.QUARTER_YEARS)", "s.all();"})
+  for (const char* calls : {"s.add(); s.sheets()\n", "IsoFields.QUARTER_YEARS)", "s.all();"})
     EXPECT_TRUE(ends(found, 10, calls));
 }
 
@@ -129,7 +128,7 @@ TEST_F(Changes, AChangedObserverIsNotBlamedOnAnotherMethod) {
            "s/77/78/");
   const ToolRun found = run("bounded equiv old new");
   EXPECT_TRUE(ends(found, 10, "S.java:3: difference: this.hidden: 77 → 78"));
-  EXPECT_EQ(occurrences(found.out, "input   sets fields directly"), 1) << found.out;
+  EXPECT_EQ(occurrences(found.out, "on forged fields"), 1) << found.out;
   EXPECT_EQ(occurrences(found.out, R"(s\.get\(\))"), 1) << found.out;
 }
 

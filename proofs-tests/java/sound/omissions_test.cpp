@@ -126,6 +126,61 @@ TEST_F(Omissions, LawfulElementsLeaveRoomForTheObjectsThatTheClassStores) {
   }
 }
 
+TEST_F(Omissions, ALambdaThatACallerGetsIsCheckedOnEachRoute) {
+  HS_NEEDS_JDK();
+  const auto with = [&](const std::string& body) {
+    return nlohmann::json::parse(
+        checked(
+            "import java.util.function.*; public class S {\n"
+            " public static final IntUnaryOperator F = n -> " +
+                body +
+                ";\n"
+                " public static Comparator<Integer> order() { return Comparator.comparingInt(n -> "
+                "n == null ? 0 : " +
+                body +
+                "); }\n"
+                " public static IntUnaryOperator[] all() { return new IntUnaryOperator[] {n -> " +
+                body + "}; } }",
+            "--replay off --format json")
+            .out);
+  };
+  EXPECT_EQ(with("100 / n")["defects"].size(), 3U);
+  EXPECT_EQ(with("100 / (n | 1)")["verdict"], "safe");
+}
+
+TEST_F(Omissions, AFailureOfALambdaThatNoCallerGetsIsAGap) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(ends(
+      checked("import java.util.stream.*; public class S {"
+              " public static int of() { return Stream.of(\"a\").collect(Collectors.toCollection("
+              "() -> new TreeSet<String>((a, b) -> a.length() - b.length()))).size(); }"
+              " public static List<String> all() { return "
+              "Stream.of(\"a\").collect(Collectors.toList()); } }",
+              "--replay off"),
+      5, "no caller is known to get this function"));
+}
+
+TEST_F(Omissions, OnlyTheMethodsThatAnEditedOverrideFlowsToGetRows) {
+  HS_NEEDS_JDK();
+  const std::string source =
+      "public class S { public static class Key { public int hashCode() { return #; } }"
+      " public static int of(Key k) { return Objects.hashCode(k); }"
+      " public static int sum(List<String> all) { Thread.yield(); return all.hashCode(); } }";
+  const ToolRun found = compared(source, "1", "2", "--replay off");
+  EXPECT_TRUE(ends(found, 10, "S.of"));
+  EXPECT_FALSE(says(found, "S.sum")) << found.out;
+}
+
+TEST_F(Omissions, SeededCallsGiveASecondOpinionOnLawfulElements) {
+  HS_NEEDS_JDK();
+  folder_.write("S.java",
+                "public class S<T> { private int n; public void add(T t) { n++; }"
+                " public int of() { new Thread(); return 1 / (n - 1); } }");
+  EXPECT_TRUE(ends(folder_.run("HEAPSUM_SECOND_OPINION=on heapsum check S.java --elements lawful "
+                               "--timeout 0 --max-work 1000000"),
+                   10, ".add("));
+}
+
 TEST_F(Omissions, ALawfulElementIsComparedOnlyWithElements) {
   HS_NEEDS_JDK();
   for (const char* other : {"this", "new int[0].length", "\"a\""}) {

@@ -185,6 +185,57 @@ TEST_F(SolverLayers, PartsHaveWhatADisjunctionOrACaseRestsOn) {
   EXPECT_EQ(chain->stats().z3, 0U);
 }
 
+// A condition that is one comparison with a literal stays in its term. This one must become a part of its own.
+TEST_F(SolverLayers, PartsHaveTheCompoundConditionOfACase) {
+  const auto chain = solver::make_chain(terms, {});
+  const auto ask = [&](int twice_z) {
+    const Formula condition =
+        terms.both(a, terms.equal(terms.multiply(z, number(2)), number(twice_z)));
+    const NumberTerm cases =
+        terms.if_then_else(condition, terms.multiply(x, x), terms.multiply(x, number(2)));
+    return chain->ask({}, terms.equal(terms.multiply(cases, y), number(361))).answer;
+  };
+  EXPECT_EQ(ask(2001), Answer::unsat);
+  EXPECT_EQ(ask(2002), Answer::sat);
+  EXPECT_EQ(chain->stats().z3, 0U);
+}
+
+TEST_F(SolverLayers, SimplifiedShiftsAndQuotientsKeepTheirModels) {
+  const auto chain = solver::make_chain(terms, {});
+  for (const NumberTerm t : {terms.apply(guard::NumberKind::shift_unsigned, number(-1), x),
+                             terms.apply(guard::NumberKind::divide, x, x)})
+    EXPECT_EQ(
+        chain->ask({}, terms.both(terms.equal(x, number(31)), terms.equal(t, number(1)))).answer,
+        Answer::sat);
+}
+
+TEST_F(SolverLayers, SevenChoicesAmongSixValuesCannotAllDiffer) {
+  constexpr std::uint32_t kValues = 6;
+  std::vector<guard::ChoiceId> earlier;
+  Formula all_differ = guard::yes();
+  for (std::uint32_t n = 0; n <= kValues; ++n) {
+    const guard::ChoiceId choice = terms.choice(100 + n, kValues);
+    for (const guard::ChoiceId other : earlier)
+      for (std::uint32_t value = 0; value < kValues; ++value)
+        all_differ = terms.both(all_differ,
+                                !terms.both(terms.picks(choice, value), terms.picks(other, value)));
+    earlier.push_back(choice);
+    EXPECT_EQ(solver::make_chain(terms, {})->ask({}, all_differ).answer,
+              n < kValues ? Answer::sat : Answer::unsat);
+  }
+}
+
+TEST_F(SolverLayers, TwoBytesAreUpTo255Apart) {
+  const NumberTerm p = terms.symbol(NumberSymbol(3), guard::NumberType::int8),
+                   q = terms.symbol(NumberSymbol(4), guard::NumberType::int8);
+  for (const int gap : {126, 127, 128, 254, 255})
+    for (const Formula is_beyond :
+         {terms.less(terms.add(p, number(gap)), q), terms.less(p, terms.subtract(q, number(gap)))})
+      EXPECT_EQ(solver::make_chain(terms, {})->ask({}, is_beyond).answer,
+                gap < 255 ? Answer::sat : Answer::unsat)
+          << gap;
+}
+
 TEST_F(SolverLayers, SumsWithKnownNumbersAreOrders) {
   const auto chain = solver::make_chain(terms, {});
   constexpr int kGreatest = std::numeric_limits<int>::max(), kLeast = -kGreatest - 1;

@@ -69,13 +69,13 @@ TEST_F(CheckWriters, FailuresOutsideTheStatesTakeOneLineUnlessAllAreWanted) {
   EXPECT_NE(html.str().find(kFolded), std::string::npos);
 }
 
-TEST_F(CheckWriters, AnOverflowAndWhatNoSearchRanAreNeverFolded) {
+TEST_F(CheckWriters, AnOverflowIsFoldedAndWhatNoSearchRanIsNot) {
   add(Label::unreached_state).is_outside_states = true;
   EXPECT_TRUE(has("L.java:1:"));
   search_states();
   findings_.defects[0].exception = "StackOverflowError";
   add(Label::unreached_state);
-  EXPECT_TRUE(has("L.java:1:") && has("L.java:2:") && !has("states that")) << text();
+  EXPECT_TRUE(!has("L.java:1:") && has("L.java:2:") && has("1 failure occurs in none")) << text();
 }
 
 TEST_F(CheckWriters, ALongReportKeepsItsBugAsCallsAndCountsTheRest) {

@@ -11,11 +11,13 @@
 #include <heapsum/programs/java_subject.hpp>
 #include <heapsum/verdict/findings.hpp>
 
+#include "grounds/audit.hpp"
 #include "grounds/grounds.hpp"
 #include "java/origins.hpp"
 #include "java/reached.hpp"
 #include "made.hpp"
 #include "schedule.hpp"
+#include "states/built_inputs.hpp"
 #include "states/built_states.hpp"
 
 namespace heapsum::check {
@@ -33,10 +35,10 @@ bool is_safe(const CheckedMethod& m) { return m.table.verdict() == Verdict::safe
 
 /// Adds what no search of a method knows: the excuses, the subclasses, and the parts that were not read.
 CheckFindings concluded(std::vector<CheckedMethod> checked, const Settings& settings,
-                        const Supply& supply) {
+                        Supply& supply, const programs::TargetList& all) {
   std::vector<report::Defect*> defects;
   for (CheckedMethod& m : checked)
-    for (verdict::Confirmed& failure : m.table.confirmed) defects.push_back(&failure.defect);
+    std::ranges::copy(m.table.defects(), std::back_inserter(defects));
   mark_excused(settings, defects);
   const bool is_stopped = std::ranges::any_of(checked, &CheckedMethod::is_cut_short);
   Work work = 0;
@@ -45,10 +47,12 @@ CheckFindings concluded(std::vector<CheckedMethod> checked, const Settings& sett
     work += m.work;
     tables.push_back(std::move(m.table));
   }
+  audit(supply, all, tables);
   include_subclasses(supply.outlines(), tables);
   for (const programs::LeftOut& part : supply.list().left_out)
     tables.push_back(verdict::unexplored(part.entry, part.why));
   CheckFindings f = verdict::conclusion(std::move(tables));
+  if (settings.has_built_inputs) verdict::count_only_failing(f);
   f.work = work;
   f.is_stopped = is_stopped;
   return f;
@@ -143,13 +147,11 @@ void label_defects(const std::vector<std::size_t>& methods, std::vector<CheckedM
                    const std::function<void(CheckFindings&)>& label) {
   CheckFindings found;
   for (const std::size_t at : methods)
-    for (verdict::Confirmed& failure : checked[at].table.confirmed)
-      found.defects.push_back(std::move(failure.defect));
+    for (report::Defect* d : checked[at].table.defects()) found.defects.push_back(std::move(*d));
   label(found);
   auto told = found.defects.begin();
   for (const std::size_t at : methods)
-    for (verdict::Confirmed& failure : checked[at].table.confirmed)
-      failure.defect = std::move(*told++);
+    for (report::Defect* d : checked[at].table.defects()) *d = std::move(*told++);
 }
 
 /// Tells the defects of each class which calls lead to them, and then gives all source locations the project's paths.
@@ -171,6 +173,7 @@ void finish_classes(Supply& supply, const Settings& settings, Clock::time_point 
     });
   }
   add_reached(supply, settings, checked);
+  doubt_unreachable_entries(supply, checked);
   add_built_states(supply, settings, end, java, checked);
   for (std::size_t at = 0; project != nullptr && at < checked.size(); ++at)
     relocate(*project, supply.outlines().methods[at], checked[at].table);
@@ -194,8 +197,12 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
                                                   cluster::Job* job, programs::Targets* for_page) {
   const Clock::time_point begin = Clock::now();
   const Clock::time_point start = begin - targets.took;
-  Supply supply(targets, settings.how.budget.of_run);
   const std::unique_ptr<jvm::Machine> java = machine_for(targets, settings);
+  std::optional<BuiltInputs> built;
+  if (settings.has_built_inputs)
+    built.emplace(targets, settings, task::deadline_of(settings.how.budget.timeout_seconds, start),
+                  java.get());
+  Supply supply(built ? built->stateless() : targets, settings.how.budget.of_run);
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =
       in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
@@ -204,9 +211,12 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
     *for_page = shown_on_page(supply, checked,
                               task::deadline_of(settings.how.budget.timeout_seconds, start));
   if (targets.java) finish_classes(supply, settings, start, java.get(), checked);
-  CheckFindings f = concluded(std::move(checked), settings, supply);
+  if (built) std::ranges::move(built->check(), std::back_inserter(checked));
+  CheckFindings f = concluded(std::move(checked), settings, supply, targets);
   f.invariants = std::move(invariants);
   f.grounds = grounds_of(supply.outlines(), targets.project.get(), f.methods);
+  if (built) built->add_grounds(f.grounds);
+  if (targets.java) lead_overflows(targets, f);
   f.sources =
       targets.is_project() ? source_files(*targets.project, f) : source_files(supply.outlines(), f);
   finish(f, targets, settings, begin);

@@ -308,19 +308,25 @@ class Confirmer {
       if (has_hung_) return false;  // the next would as well
       if (java_.patience.is_late()) return false;
       if (has_forged_cycle(*explored_.places.java(), path, one)) continue;
-      if (!explore::beyond_stack(program_, one, depth, is_hunt ? kSuspectSteps : kDeepSteps))
-        continue;
+      const auto suspect =
+          explore::beyond_stack(program_, one, depth, is_hunt ? kSuspectSteps : kDeepSteps);
+      if (!suspect) continue;
+      if (!is_hunt && overflowing_.contains(*suspect)) return true;
       const auto call = is_hunt
                             ? std::nullopt
                             : explore::beyond_stack(program_, one, task_.bounds.stack, kDeepSteps);
       if (!call && !is_hunt && !has_small_arguments(one, kSmallInHunt)) continue;
       const Site site{OutcomeKind::exception, call.value_or(stack.front().at)};
-      if (all_.failing.contains(site)) return true;
+      if (all_.failing.contains(site)) {
+        overflowing_.insert(*suspect);
+        return true;
+      }
       report::Defect d = without_end(site, path, one, stack);
       if (is_hunt && !java_.hunt->is_wanted(d)) return true;
       replay_in_java(d, site);
       if (!d.unconfirmed.empty() || (!call && !d.is_on_jvm)) continue;
       all_.overflows.insert(site);
+      overflowing_.insert(*suspect);
       add({site}, std::move(d));
       return true;
     }
@@ -417,6 +423,7 @@ class Confirmer {
   task::Desk& desk_;
   const Java& java_;
   Defects all_{};
+  std::set<syntax::ExprId> overflowing_{};          // the calls that begin a confirmed overflow
   bool is_rethrown_ = false;                        // the paths that are being confirmed
   bool has_hung_ = false, has_moved_keys_ = false;  // the last replay in Java
 };

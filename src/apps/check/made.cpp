@@ -14,6 +14,7 @@
 #include <heapsum/apps/check/labels.hpp>
 #include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/report/describe.hpp>
+#include <heapsum/verdict/findings.hpp>
 
 #include "java/origins.hpp"
 
@@ -27,17 +28,6 @@ using task::Clock;
 
 constexpr task::Work kAtMost = 5'000'000;           // for the calls that may lead into a method
 constexpr std::chrono::seconds kForLateReplays{2};  // beyond --timeout
-
-bool is_same(const report::PlaceInSource& a, const report::PlaceInSource& b) {
-  return a.file == b.file && a.line == b.line && a.text == b.text;
-}
-
-/// Where the class is the library's, the calls are what led into it.
-bool is_same(const Defect& a, const Defect& by_calls) {
-  return a.kind == by_calls.kind && a.exception == by_calls.exception &&
-         (is_same(a.where, by_calls.where) ||
-          (by_calls.thrown_at && is_same(a.where, *by_calls.thrown_at)));
-}
 
 class Makers {
  public:
@@ -54,7 +44,7 @@ class Makers {
 
   void tell(report::CheckFindings& findings) {
     std::vector<std::vector<Defect*>> wanted;
-    std::vector<programs::DriverWish> wishes;
+    std::vector<drivers::DriverWish> wishes;
     for (const programs::Target& t : targets_.methods) {
       std::vector<Defect*> defects = defects_of(t, findings);
       if (defects.empty()) continue;
@@ -67,10 +57,10 @@ class Makers {
     std::vector<std::string> own = targets_.java->beside();
     programs::Api api(targets_.java->classes(), std::move(own), programs::Access::package);
     const cage::Scratch folder = cage::temporary_folder();
-    const programs::Drivers drivers(api, targets_.java->place(), targets_.java->clauses(),
-                                    folder.path());
+    const drivers::Drivers drivers(api, targets_.java->place(), targets_.java->clauses(),
+                                   folder.path());
     // A JVM that runs already gets one copy of the folder.
-    for (const programs::DriverWish& wish : wishes)
+    for (const drivers::DriverWish& wish : wishes)
       if (const auto& made = made_.emplace_back(drivers.make(wish))) drivers.install(made.value());
     if (attempt_.java != nullptr) attempt_.java->use(drivers.class_path());
     for (std::size_t i = 0; i < wanted.size(); ++i) {
@@ -98,14 +88,15 @@ class Makers {
   }
 
   /// Tries the fewest calls first. Returns what to say of the defects that it does not reach.
-  std::string search(const programs::Drivers& drivers, std::size_t first,
+  std::string search(const drivers::Drivers& drivers, std::size_t first,
                      const std::vector<Defect*>& wanted) {
     if (!made_[first]) return made_[first].error();
     task::Budget& left = attempt_.how.budget = settings_.how.budget;
     left.max_work = std::min(left.max_work.value_or(kAtMost), kAtMost);
     attempt_.is_wanted = [&](const Defect& by_calls) {
-      return std::ranges::any_of(
-          wanted, [&](const Defect* d) { return d->made_by.empty() && is_same(*d, by_calls); });
+      return std::ranges::any_of(wanted, [&](const Defect* d) {
+        return d->made_by.empty() && verdict::is_same_failure(*d, by_calls);
+      });
     };
     const auto is_open = [](const Defect* d) { return d->made_by.empty(); };
     bool is_whole = true;
@@ -125,13 +116,13 @@ class Makers {
 
   static void take_calls(Defect& d, const std::vector<Defect>& found) {
     for (const Defect& by_calls : found)
-      if (d.made_by.empty() && is_same(d, by_calls)) d.made_by = by_calls.made_by;
+      if (d.made_by.empty() && verdict::is_same_failure(d, by_calls)) d.made_by = by_calls.made_by;
   }
 
   const programs::Targets& targets_;
   const Settings& settings_;
   const std::size_t levels_;  // drivers of a method: with no call, with one, and so on
-  std::vector<Result<programs::Driver, std::string>> made_{};
+  std::vector<Result<drivers::Driver, std::string>> made_{};
   Attempt attempt_{};
 };
 

@@ -40,7 +40,7 @@ struct CheckedMethod {
   std::set<syntax::ExprId> unsupported{};       // where paths ended at unsupported code
   std::uint64_t ended = 0, returned_false = 0;  // paths, as the ledger counts them
 
-  [[nodiscard]] bool has_defect() const { return !table.confirmed.empty(); }
+  [[nodiscard]] bool has_defect() const { return !table.confirmed().empty(); }
   /// The search was stopped, and no proof covers the rest.
   [[nodiscard]] bool is_cut_short() const { return has_unexplored && !table.open().is_proved; }
   [[nodiscard]] bool is_stopped() const { return is_at_top || is_cut_short(); }

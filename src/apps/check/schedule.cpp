@@ -114,8 +114,7 @@ class Checker {
     CheckedMethod m = shared_.attempt(at, settings_.how, end_, {.most = task::kBriefWork / 5});
     if (!m.is_stopped() || m.table.has_open_beside(failures_by_calls(targets_, at, settings_)))
       return false;
-    m.table.search.value().gaps = {{report::Gap::Kind::unexplored,
-                                    "seeded calls make it fail, so it was explored only briefly"}};
+    m.table.give_up("seeded calls make it fail, so it was explored only briefly");
     checked_[at] = std::move(m);
     reporter_.ended();
     return true;
@@ -146,7 +145,7 @@ class Checker {
     // Replays may take longer than the slice. Only induction comes after them.
     m.is_late |=
         carried_[turn.task].is_timed ||
-        (is_over(turn.deadline) && !m.table.open().gaps.empty() && m.table.unconfirmed.empty());
+        (is_over(turn.deadline) && !m.table.open().gaps.empty() && m.table.unconfirmed().empty());
     if (!m.is_late) reporter_.ended();
     CheckedMethod& kept = checked_[turn.task];
     go_on_with(std::move(m), kept);
@@ -203,7 +202,7 @@ class Checker {
                                          .most = rung.most,
                                          .is_first = std::exchange(carried.is_first, false)});
       carried.shown = m.is_late ? std::nullopt : m.shown;
-      m.table.search.value().row.options.max_paths = settings_.how.budget.max_paths;
+      m.table.options().max_paths = settings_.how.budget.max_paths;
       carried.is_timed |= m.is_late;
       // The search that goes on from a pause may be stopped before it has caught up.
       go_on_with(std::move(m), paused);
@@ -212,7 +211,7 @@ class Checker {
       return m;
     };
     const auto judge = [this, until](const CheckedMethod& m) {
-      const report::MethodCheck& c = m.table.search.value().row;
+      const report::MethodCheck& c = m.table.search().value().row;
       return task::Foothold{
           m.table.verdict() == Verdict::safe || (until == Until::defect && m.has_defect()),
           m.is_stopped(),
@@ -235,7 +234,7 @@ class Checker {
     if (m.is_stopped() || !m.left_out_by().any()) return false;
     if (m.table.verdict() == Verdict::within_bounds && settings_.raised.any()) return true;
     return is_patient() ||
-           (m.table.verdict() == Verdict::inconclusive && m.table.unconfirmed.empty());
+           (m.table.verdict() == Verdict::inconclusive && m.table.unconfirmed().empty());
   }
 
   /// Uses the time and the work that all methods have left, so that none is the worse for it. A defect within low bounds must
@@ -253,9 +252,8 @@ class Checker {
       const Work before = m.work;
       CheckedMethod far = climbed(turn.task, std::move(given), until);
       // The counterexamples within lower bounds are the smaller ones, so the report keeps them and those bounds.
-      if (until == Until::end) far.table.unconfirmed.clear();
       if (until == Until::end)
-        m.table.inherit(std::move(far.table), Inherited::all_failures);
+        m.table.inherit(std::move(far.table), Inherited::all_defects);
       else if (is_patient() || is_better(far, m))
         m = std::move(far);
       release(turn.task);

@@ -33,7 +33,8 @@ std::uint32_t k_of_scope(const syntax::Program& program, const task::Settings& h
   return static_cast<std::uint32_t>(std::min<std::uint64_t>(k, semantics::kUnbounded - 2));
 }
 
-Comparison without_rows(const programs::Target& target, const task::Settings& how) {
+Comparison without_rows(const programs::Target& target, const task::Settings& how,
+                        const Settings& settings) {
   Comparison c{.tool_version = task::tool_version(),
                .solver_version = task::solver_version(),
                .file = target.file,
@@ -42,13 +43,30 @@ Comparison without_rows(const programs::Target& target, const task::Settings& ho
   c.options.mode.clear();  // the rows have mode, k and unwind
   c.options.k.reset();
   c.options.unwind = how.limits.unwind;
+  c.repeat = settings.repeat;
+  for (const Column& column : settings.columns) c.columns.push_back(column.shown);
+  c.flags = settings.flags;
+  c.has_listed_sets = how.sets == task::Sets::listed;
   return c;
+}
+
+/// Returns a column for each mode, and then the named ones.
+std::vector<Column> columns_of(const Settings& settings) {
+  std::vector<Column> all;
+  for (const task::Mode& mode : settings.modes)
+    all.emplace_back(Column{settings.how}).how.mode = mode;
+  for (Column column : settings.columns) {
+    column.how.budget = settings.how.budget;
+    column.how.shares_choices = settings.how.shares_choices;
+    all.push_back(std::move(column));
+  }
+  return all;
 }
 
 class Measurement {
  public:
   Measurement(std::span<const programs::Target> targets, const Settings& settings)
-      : settings_(settings) {
+      : settings_(settings), columns_(columns_of(settings)) {
     for (const programs::Target& target : targets) {
       if (settings.scopes.empty()) plan(target, settings.how.limits.scope);
       for (const Scope& scope : settings.scopes) plan(target, scope);
@@ -89,6 +107,7 @@ class Measurement {
     task::Settings how;
     std::size_t table;
     std::uint32_t unwind;  // by default it grows with k, but not up to --k none
+    const report::ComparisonColumn* column;
   };
   struct Measured {
     ComparisonRow row{};
@@ -98,14 +117,16 @@ class Measurement {
   void plan(const programs::Target& target, const Scope& scope) {
     task::Settings how = settings_.how;
     how.limits.scope = scope;
-    tables_.emplace_back(without_rows(target, how)).repeat = settings_.repeat;
+    tables_.push_back(without_rows(target, how, settings_));
     std::vector<std::uint32_t> ks = settings_.ks;
     if (ks.empty()) ks.push_back(k_of_scope(target.program, how));
     for (const std::uint32_t k : ks)
-      for (const task::Mode& mode : settings_.modes) {
+      for (const Column& column : columns_) {
+        how = column.how;
+        how.limits.scope = scope;
         how.limits.k = k;
-        how.mode = mode;
-        plan_.push_back({&target, how, tables_.size() - 1, blank_row(target, how).unwind});
+        plan_.push_back(
+            {&target, how, tables_.size() - 1, blank_row(target, how).unwind, &column.shown});
       }
   }
 
@@ -118,10 +139,12 @@ class Measurement {
           if (rows[at].status == Status::finished || is_cancelled() ||
               planned.how.mode.policy == semantics::PolicyName::summary)
             return;
+          // The estimator runs the invariant, so it would count other paths than a search has.
+          if (planned.how.invariant != task::Invariant::run) return;
           const report::PathEstimate found =
               estimated(*planned.target, planned.how, known_paths(rows, at));
           const std::lock_guard lock(mutex);
-          tables_[planned.table].estimates->emplace(std::pair(rows[at].mode, rows[at].k), found);
+          tables_[planned.table].estimates->emplace(std::pair(rows[at].name(), rows[at].k), found);
         });
   }
 
@@ -133,7 +156,9 @@ class Measurement {
       const semantics::PolicyName other = plan_[i].how.mode.policy;
       const bool has_no_more = other == own || (own == semantics::PolicyName::lazy &&
                                                 other == semantics::PolicyName::summary);
-      if (has_no_more && rows[i].figures && is_within(plan_[i], plan_[at]))
+      const bool is_comparable = plan_[i].column == plan_[at].column ||
+                                 (plan_[i].column->keeps_flows && plan_[at].column->keeps_flows);
+      if (is_comparable && has_no_more && rows[i].figures && is_within(plan_[i], plan_[at]))
         most = std::max(most, rows[i].figures->stats.complete);
     }
     return most;
@@ -143,6 +168,7 @@ class Measurement {
 
   ComparisonRow skipped(std::size_t at, std::string why) const {
     ComparisonRow row = blank_row(*plan_[at].target, plan_[at].how);
+    row.column = plan_[at].column->name;
     row.note = std::move(why);
     return row;
   }
@@ -162,7 +188,7 @@ class Measurement {
 
   /// Says how a row of the mode with smaller bounds has stopped; empty if none has.
   std::string obstacle(const std::vector<ComparisonRow>& rows, std::size_t at) const {
-    for (std::size_t i = at % settings_.modes.size(); i < at; i += settings_.modes.size())
+    for (std::size_t i = at % columns_.size(); i < at; i += columns_.size())
       if (rows[i].status != Status::finished && rows[i].status != Status::skipped &&
           is_within(plan_[i], plan_[at]))
         return fmt::format("{} at {}", why_stopped(rows[i].status), bounds_of(plan_[i]));
@@ -177,16 +203,20 @@ class Measurement {
   }
 
   Measured measured(const Planned& planned) const {
-    std::string name = fmt::format("{}, {}", planned.how.mode.name, bounds_of(planned));
+    const std::string& column = planned.column->name;
+    std::string name =
+        fmt::format("{}, {}", column.empty() ? planned.how.mode.name : column, bounds_of(planned));
     if (plan_.front().target != plan_.back().target)
       name.insert(0, tables_[planned.table].entry + ", ");
     const OnProgress on_progress = settings_.progress ? settings_.progress(name) : OnProgress{};
     ComparisonRow row = measured_row(*planned.target, planned.how, settings_.repeat, on_progress);
+    row.column = column;
     const bool is_final = row.status != Status::interrupted && row.status != Status::failed;
     return {std::move(row), is_final};
   }
 
   const Settings& settings_;
+  const std::vector<Column> columns_;
   std::vector<Comparison> tables_;
   std::vector<Planned> plan_;
 };

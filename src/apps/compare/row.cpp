@@ -23,10 +23,12 @@ static_assert(ComparisonRow::kNoBound == semantics::kUnbounded);
 /// Explores once.
 report::Figures figures(const task::Task& task, const OnProgress& on_progress) {
   report::Figures f;
+  // A merged path has no single sequence of decisions, so it counts as one flow.
+  const bool merges = task.settings.merge != explore::Merge::none;
   PathCounts counts;
   task::Hooks hooks;
   hooks.on_path = [&](const semantics::Config& ended, task::Desk&) {
-    counts.add(ended);
+    if (!merges) counts.add(ended);
     f.meets_heap_bound |=
         !ended.heaps_left_out.is_false() || ended.outcome().bound == semantics::Bound::inputs;
     f.is_unsure |= ended.is_unsure();
@@ -36,7 +38,7 @@ report::Figures figures(const task::Task& task, const OnProgress& on_progress) {
   const report::Tail found = task::explored(task, {}, hooks);
   f.cpu_seconds = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
   f.stats = found.stats;
-  f.flows = counts.flows();
+  f.flows = merges ? f.stats.complete : counts.flows();
   f.aliasing_forks = counts.aliasing_forks();
   f.reasons = found.reasons;
   f.stop = found.stop;

@@ -6,10 +6,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/certify/certifier.hpp>
 #include <heapsum/semantics/intrinsics.hpp>
 #include <heapsum/task/engine.hpp>
 #include <heapsum/task/reasons.hpp>
 
+#include "certifying.hpp"
 #include "sampling.hpp"
 
 namespace heapsum::diff {
@@ -19,8 +21,11 @@ namespace {
 using report::DiffFindings;
 using semantics::PolicyName;
 
-std::vector<std::string> all_reasons(const task::Task& task, const bisim::Result& result) {
+std::vector<std::string> all_reasons(const task::Task& task, const Walked& walk) {
+  const bisim::Result& result = walk.counts;
   explore::Result as_run;
+  if (walk.certified)
+    as_run.ended[semantics::OutcomeKind::unsupported] = walk.certified->unsupported;
   as_run.stop = result.stop;
   as_run.unexplored = result.unexplored;
   as_run.cuts = result.cuts;
@@ -39,6 +44,10 @@ std::vector<std::string> all_reasons(const task::Task& task, const bisim::Result
     list.push_back(fmt::format(
         "{} rest on a query that the solver could not decide",
         result.open == 1 ? "1 pair of states" : fmt::format("{} pairs of states", result.open)));
+  if (walk.certified)
+    for (const auto& [why, checks] : walk.certified->open)
+      list.push_back(
+          fmt::format("{} {} open: {}", checks, checks == 1 ? "check is" : "checks are", why));
   return list;
 }
 
@@ -57,6 +66,8 @@ const char* verdict_of(const Walked& walk, const task::BoundKinds& accepted) {
                             return is_accepted(cut.first, accepted);
                           });
   if (!is_decided) return report::kNotAllCompared;
+  if (walk.certified)
+    return walk.certified->open.empty() ? report::kCertified : report::kNotAllCompared;
   return r.cuts.empty() ? report::kRelated : report::kRelatedWithinBounds;
 }
 
@@ -88,10 +99,11 @@ DiffFindings findings_of(const Sides& sides, const Walked& walk, const task::Bou
   f.left_ended = walk.counts.left_ended;
   f.right_ended = walk.counts.right_ended;
   f.came_back = walk.counts.came_back;
-  f.reasons = all_reasons(sides.left, walk.counts);
+  f.reasons = all_reasons(sides.left, walk);
   f.disagreement = walk.disagreement;
   f.verdict = verdict_of(walk, accepted);
   f.sampled = walk.sampled;
+  f.certified = walk.certified;
   if (f.verdict == report::kNotAllCompared &&
       report::is_related(verdict_of(walk, {.heaps = true, .rounds = true, .arrays = true})))
     f.to_accept = bounds_of_cuts(walk.counts);
@@ -120,6 +132,12 @@ std::string complaint(const Settings& settings) {
 
 DiffFindings compared(const programs::Target& target, const Settings& settings) {
   programs::Target alike = target;
+  if (settings.certifies) {
+    alike = programs::as_javalite(std::move(alike));
+    certify::keep_known_intrinsics(alike.program);
+    const Sides sides = sides_of(alike, settings);
+    return findings_of(sides, certified(sides.right, settings), settings.accepted);
+  }
   semantics::answer_nothing_known(alike.program);
   if (settings.samples > 0) {
     const Sampling how{settings.samples, settings.seed, settings.how.budget.work(),

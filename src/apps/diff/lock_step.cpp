@@ -30,6 +30,7 @@ Sides sides_of(const programs::Target& target, const Settings& settings) {
   sides.left.settings.mode.policy = settings.left;
   sides.right.settings.mode.policy = settings.right;
   sides.right.bounds.has_published_rule = settings.has_published_rule;
+  if (settings.certifies) sides.left_name = "program";
   if (settings.left == settings.right) {
     sides.left_name += " (left)";
     sides.right_name += " (right)";

@@ -39,6 +39,7 @@ struct Walked {
   std::optional<report::DiffFindings::Disagreement> disagreement{};
   semantics::RuleCounts fired{};  // by both sides; of a single walk only
   std::optional<report::SampledPaths> sampled{};
+  std::optional<report::CertifiedPaths> certified{};
 };
 
 using OnPairs = std::function<void(std::uint64_t related)>;

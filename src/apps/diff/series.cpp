@@ -17,6 +17,7 @@
 #include <heapsum/task/engine.hpp>
 #include <heapsum/task/methods.hpp>
 
+#include "certifying.hpp"
 #include "sampling.hpp"
 
 namespace heapsum::diff {
@@ -38,7 +39,7 @@ bool is_rule_of(const Settings& settings, std::string_view rule) {
   if (folder == "deferred" || folder == "summary")
     return settings.right == semantics::PolicyName::summary && defers == (folder == "deferred");
   const auto policy = semantics::policy_named(folder);
-  return !policy || policy == settings.left || policy == settings.right;
+  return !policy || (policy == settings.left && !settings.certifies) || policy == settings.right;
 }
 
 /// Returns the options with which `diff` repeats a comparison.
@@ -48,6 +49,7 @@ std::string flags_of(const Settings& settings, const report::DiffFindings& found
   if (const auto& samples = found.sampled)
     flags += fmt::format(" --sample {} --seed {} --max-work {}", samples->paths + 1, samples->seed,
                          bounds.max_work.value_or(0));
+  if (settings.certifies) flags += " --certify";
   if (settings.has_published_rule) flags += " --published-rule";
   if (settings.how.sets == task::Sets::listed) flags += " --sets listed";
   if (settings.left != Settings{}.left) flags += fmt::format(" --left {}", word(settings.left));
@@ -88,6 +90,7 @@ class SeriesRun {
         found_.rules.emplace(id, fired_[rule]);
     found_.verdict =
         found_.has_only_samples ? report::kRelatedOnSamples : report::kRelatedWithinBounds;
+    if (settings_.certifies) found_.verdict = report::kCertified;
     if (!found_.reasons.empty()) found_.verdict = report::kNotAllCompared;
     if (found_.counterexample) found_.verdict = report::kDisagreement;
     return std::move(found_);
@@ -125,13 +128,15 @@ class SeriesRun {
     if (found_.has_only_samples && draws_bounds_)
       found_.options.k = found_.options.unwind = std::nullopt;
     found_.seed = found_.sampled.seed = series_.seed;
+    if (settings_.certifies) found_.certified.emplace();
     found_.wanted = series_.count;
   }
 
   [[nodiscard]] Trial tried(const programs::Target& target, std::uint64_t number) const {
     if (settings_.samples > 0) return tried_on_samples(target, number, settings_.samples);
     Trial whole = tried_whole(target, number);
-    if (!draws_bounds_ || whole.walk.disagreement || mixed(number).first % kSampledOneIn != 0)
+    if (!draws_bounds_ || settings_.certifies || whole.walk.disagreement ||
+        mixed(number).first % kSampledOneIn != 0)
       return whole;
     Trial deep = tried_on_samples(target, number, kSamplesOfProgram);
     if (deep.walk.disagreement || !stop_of(deep).empty()) return deep;
@@ -165,7 +170,7 @@ class SeriesRun {
     Sides sides = sides_of(target, settings);
     sides.left.deadline = sides.right.deadline = deadline_;
     sides.left.effort = sides.right.effort = task::kBriefEffort;
-    const Walked walk = walked(sides);
+    const Walked walk = settings.certifies ? certified(sides.right, settings) : walked(sides);
     return {walk, findings_of(sides, walk, {.heaps = true, .rounds = true, .arrays = true})};
   }
 
@@ -216,6 +221,12 @@ class SeriesRun {
            {&Counts::paths, &Counts::flows, &Counts::at_bound, &Counts::given_up, &Counts::work})
         found_.sampled.*counter += (*samples).*counter;
       found_.sampled.depth = std::max(found_.sampled.depth, samples->depth);
+    }
+    if (const auto& own = trial.walk.certified;
+        own && found_.certified && report::is_related(trial.findings.verdict)) {
+      found_.certified->paths += own->paths;
+      found_.certified->witnesses += own->witnesses;
+      found_.certified->refuted += own->refuted;
     }
     if (trial.walk.disagreement) {
       shrink(number, trial.findings);

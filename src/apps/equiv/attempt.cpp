@@ -105,6 +105,7 @@ class Exploration {
     if (pair_.java && has_containers(a, b)) {
       if (!may_hold(any_of(all))) return true;
       found_.is_for_callers = false;
+      found_.is_by_contents = true;
       all = mismatches(schema_, ends, Collections::by_contents);
     }
     examine(candidate, std::move(all));

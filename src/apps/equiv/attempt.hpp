@@ -20,6 +20,8 @@ struct Attempt {
   std::vector<PrivateState> states{};  // of its differences
   /// The proof holds for each call in the midst of other code. It assumed nothing, and overlooked nothing but messages.
   bool is_for_callers = true;
+  bool is_by_contents =
+      false;  // the fields of a collection may differ, and only its contents were compared
   bool is_refuted = false;  // a JVM contradicts its proof
   std::set<syntax::ExprId>
       deferred{};  // bodies that its paths need; it has to be repeated with them

@@ -66,12 +66,24 @@ bool reaches_no_change(const report::MethodEquivalence& m) {
          m.options.mode.empty() && m.reasons.empty();
 }
 
+/// Adds a row with the obligations that the others leave out.
+void audit(Versions& versions, report::EquivFindings& f, std::vector<Row>& rows) {
+  std::set<std::string> trusted;
+  for (const auto& [name, sentence] : f.grounds.trusted) trusted.insert(name);
+  Row open{{.entry = f.after}};
+  for (const std::string& reason : versions.omissions(trusted)) open.add_reason(reason);
+  if (open.method.reasons.empty()) return;
+  f.verdict = open.method.verdict;
+  rows.push_back(std::move(open));
+}
+
 void fill(Comparison& all, std::vector<Row> rows, const Settings& settings) {
   report::EquivFindings& f = all.findings;
   f.tool_version = task::tool_version();
   f.solver_version = task::solver_version();
   f.grounds = grounds_of(*all.versions, rows);
   f.grounds.is_java = all.versions->java_before.has_value();
+  f.edits = all.versions->changed.size();
   f.added = all.versions->added;
   f.removed = all.versions->removed;
   f.notes = all.versions->notes;
@@ -80,6 +92,7 @@ void fill(Comparison& all, std::vector<Row> rows, const Settings& settings) {
   for (const std::string& field : settings.ignored)
     f.notes.push_back(fmt::format("The field {} is not compared.", field));
   f.verdict = settle(*all.versions, rows);
+  if (f.verdict <= report::EquivVerdict::within_bounds) audit(*all.versions, f, rows);
   for (Row& row : rows) f.methods.push_back(std::move(row.method));
   all.before = all.versions->java_before.value_or(programs::JavaPlace{});
   all.after = all.versions->java_after.value_or(programs::JavaPlace{});
@@ -111,8 +124,8 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
   const auto before_calls = task::Clock::now();
   const Pooled by_calls = job != nullptr && job->is_helper()
                               ? Pooled{}
-                              : pooled_differences(*all.versions, sources, settings);
-  interim.add_pool(by_calls);
+                              : pooled_differences(*all.versions, sources, settings,
+                                                   std::bind_front(&Interim::add_pool, &interim));
   Settings rest = settings;
   rest.spent = task::Clock::now() - before_calls;
   auto [rows, counterexamples, tests] =

@@ -264,7 +264,7 @@ class Comparer : public Comparisons {
     if (!pair->java) return;
     row.unbuilt.insert(pair->java->unbuilt.begin(), pair->java->unbuilt.end());
     add_grounds(row, *pair->before.java);
-    if (may_invalidate_iterators(pair->before))
+    if (attempt.is_by_contents && may_invalidate_iterators(pair->before))
       row.grounds.trusted.try_emplace(assumptions::Trust::no_open_iterators);
     for (const auto& [at, block] : pair->java->probes) row.reachable.insert(block);
     row.compared.insert(attempt.compared.begin(), attempt.compared.end());

@@ -144,6 +144,10 @@ class Versions {
   virtual Subject call_sequences(const CallsWish& wish, std::size_t calls) = 0;
   /// Returns the subjects that are equivalent if no caller can tell the versions of the `proved` ones apart.
   virtual std::set<std::size_t> implied_by(const std::set<std::size_t>& /*proved*/) { return {}; }
+  /// Returns a sentence for each obligation that neither a subject nor one of the named trusted facts covers.
+  virtual std::vector<std::string> omissions(const std::set<std::string>& /*trusted*/) {
+    return {};
+  }
   /// Some class of either version has the field, "C.f" or "f".
   [[nodiscard]] virtual bool has_field(const std::string& name) const = 0;
 

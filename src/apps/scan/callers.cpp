@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "collection.hpp"
+#include "hunter.hpp"
 
 namespace heapsum::scan {
 
@@ -24,12 +25,15 @@ class BriefScans final : public check::Callers {
       : list_(list),
         settings_(std::move(settings)),
         collection_(*list.project),
-        end_(task::deadline_of(settings_.budget.timeout_seconds, task::Clock::now() - list.took)) {}
+        end_(task::deadline_of(settings_.budget.timeout_seconds, task::Clock::now() - list.took)) {
+    settings_.jvms = std::make_shared<Jvms>(list.project->place().home, settings_.trust);
+  }
 
   void sample(const std::set<programs::Entry>& proved) override {
     if (std::exchange(is_sampled_, true) || settings_.trust != jvm::Trust::caged) return;
     std::set<programs::Entry> all;
-    for (std::size_t at = 0; at < list_.methods.size(); ++at) all.insert(resolved(at));
+    for (std::size_t at = 0; at < list_.methods.size(); ++at)
+      all.insert(check::resolved_entry(list_, at, settings_.budget.until(end_)));
     settings_.proved = proved;
     const std::size_t open = all.size() - std::min(all.size(), proved.size());
     run(all, Passes::concrete, kWorkOfSample * open + kWorkOfProved * proved.size());
@@ -64,15 +68,6 @@ class BriefScans final : public check::Callers {
   }
 
  private:
-  /// Lowering resolves the name that --entry gives.
-  [[nodiscard]] programs::Entry resolved(std::size_t at) const {
-    if (list_.project->wanted().entry.empty()) return list_.methods[at];
-    const auto target = list_.target(at, {.budget = settings_.budget.until(end_), .extent = {}});
-    if (!target) return list_.methods[at];
-    const lower::JavaNames& names = *target.value()->java;
-    return {names.entry_owner, names.entry_method + names.entry_descriptor};
-  }
-
   void run(const std::set<programs::Entry>& methods, Passes passes, task::Work work) {
     const task::Clock::time_point now = task::Clock::now();
     if (methods.empty() || (end_ && now >= *end_) || list_.java->is_symbolic_main()) return;
@@ -87,8 +82,7 @@ class BriefScans final : public check::Callers {
       brief.budget.timeout_seconds = std::min(brief.budget.timeout_seconds / kSharesOfCheck,
                                               std::chrono::duration<double>(*end_ - now).count());
     for (report::ScanFinding& found : scanned(*list_.project, brief, now).findings)
-      if (found.defect.label == report::Label::bug && !found.defect.is_endless_loop())
-        add(std::move(found));
+      if (found.defect.label == report::Label::bug) add(std::move(found));
   }
 
   void add(report::ScanFinding found) {

@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <heapsum/programs/laws.hpp>
+#include <heapsum/drivers/laws.hpp>
 
 #include "odd_inputs.hpp"
 
@@ -34,13 +34,13 @@ std::string without_numbers(std::string_view name) {
 }
 
 /// In units of one statement.
-std::size_t rank_of(const programs::Oddity& oddity) {
+std::size_t rank_of(const drivers::Oddity& oddity) {
   return static_cast<std::size_t>(std::bit_width(oddity.largest)) / 3 +
          (oddity.has_negative || oddity.has_huge ? 3U : 0U) + (oddity.has_lambda_result ? 2U : 0U);
 }
 
 bool is_of_collection_law(const Defect& d) {
-  return d.is_of_law() && d.cause->law == name_of(programs::Law::collection);
+  return d.is_of_law() && d.cause->law == name_of(drivers::Law::collection);
 }
 
 /// Returns the sentence of the whole law. Baselines up to version 0.4 have only that, and it covers each clause and method.
@@ -177,7 +177,8 @@ std::string Collection::method_key(const Defect& d) const {
 /// Failures of one kind have one cause if the same field is behind them, or else if they are in methods of one name.
 std::string Collection::group_of(const Defect& d) const {
   if (d.is_of_law())
-    return report::hash_of(d.where.file + (is_of_collection_law(d) ? d.entry : whole_sentence(d)));
+    return report::hash_of(d.where.file +
+                           (is_of_collection_law(d) ? d.entry + d.where.text : whole_sentence(d)));
   const std::string field = labeller_.field_behind(*d.cause), method = method_key(d);
   return report::hash_of(word(*d.label) +
                          (field.empty() ? method.substr(0, method.find('(')) : title(d) + field));

@@ -8,7 +8,7 @@
 #include <tuple>
 
 #include <heapsum/apps/check/labels.hpp>
-#include <heapsum/programs/drivers.hpp>
+#include <heapsum/drivers/drivers.hpp>
 #include <heapsum/programs/project.hpp>
 #include <heapsum/report/scan.hpp>
 
@@ -20,7 +20,7 @@ using Location = std::tuple<std::string, std::uint32_t, std::string, std::string
 /// A failure of calls has the oddity of their values, and one on a symbolic input has none.
 struct Failed {
   report::Defect defect{};
-  std::optional<programs::Oddity> oddity{};
+  std::optional<drivers::Oddity> oddity{};
   jvm::Draws draws{};  // on which a fuzzer reproduces it
   bool needs_particular_values = false;
   std::string subject{};  // as in jvm::FailedRun

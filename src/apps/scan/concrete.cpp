@@ -50,7 +50,7 @@ bool has_own_input(const classfile::Method* entry) {
 }
 
 /// A loop that recurses, as one over all permutations does, takes long on small inputs too.
-bool may_just_be_long(const programs::Oddity& oddity, const jvm::FailedRun& run) {
+bool may_just_be_long(const drivers::Oddity& oddity, const jvm::FailedRun& run) {
   const auto is_repeated = [&](const auto& frame) {
     return frame.method == run.stack[0].method &&
            std::ranges::count_if(run.stack, [&](const auto& other) {
@@ -118,22 +118,22 @@ class ConcretePass {
 
  private:
   /// Returns "p/C.m(I)V" with the class that declares the method.
-  [[nodiscard]] std::string body_of(const programs::DriverWish& wish) const {
+  [[nodiscard]] std::string body_of(const drivers::DriverWish& wish) const {
     const auto& inherited = with_.group.inherited_from;
     const auto at = inherited.find({wish.owner, wish.method});
     return (at == inherited.end() ? wish.owner : at->second) + "." + wish.method;
   }
 
-  void examine(const programs::Driver& driver, const jvm::FailedRun& run, Reached& into) {
-    if (std::ranges::count(kOfEnvironment, run.exception) > 0) return;
-    Defect defect = defect_of(run);
+  void examine(const drivers::Driver& driver, const jvm::FailedRun& run, Reached& into) {
+    if (is_of_environment(run)) return;
+    Defect defect = defect_of(run, with_.collection, attempt_);
     const auto at = with_.collection.place(defect);
     if (!at || known_.contains(*at)) return;
     const bool is_bug = defect.label == report::Label::unreached_state;
     if ((!is_bug && !with_.shown.contains(*defect.label)) ||
         with_.collection.labeller().is_suppressed(*defect.cause)) {
       if (with_.group.clauses.empty())
-        into.failures.push_back({std::move(defect), programs::Oddity{}});
+        into.failures.push_back({std::move(defect), drivers::Oddity{}});
       return;
     }
     if (!is_bug && !listed_.insert(*at).second) return;
@@ -157,13 +157,13 @@ class ConcretePass {
   }
 
   /// The machine runs the calls too, if it can: it names the expression or the clause that fails.
-  std::optional<Failed> replayed(programs::DriverWish wish, const jvm::FailedRun& run) {
-    wish.values = programs::Values::given;
+  std::optional<Failed> replayed(drivers::DriverWish wish, const jvm::FailedRun& run) {
+    wish.values = drivers::Values::given;
     wish.given = run.draws;
     const auto made = with_.drivers.make(wish);
     if (!made) return {};
-    const programs::Driver& driver = made.value();
-    const programs::Oddity oddity = driver.oddity(run.draws);
+    const drivers::Driver& driver = made.value();
+    const drivers::Oddity oddity = driver.oddity(run.draws);
     // Such a loop is a rejection, and its replay is costly.
     if (run.exception.empty() && oddity.has_lambda_result &&
         !with_.shown.contains(report::Label::rejected_argument))
@@ -173,7 +173,7 @@ class ConcretePass {
       if (d.is_on_jvm || !d.why_no_jvm.empty()) return Failed{std::move(d), oddity, run.draws};
     // Only the machine knows which clause of a contract a line belongs to.
     if (!with_.group.clauses.empty()) return {};
-    Defect d = defect_of(run);
+    Defect d = defect_of(run, with_.collection, attempt_);
     d.cause->filled_fields.emplace();  // nothing shows that the calls have set a field
     if (!with_.collection.place(d)) return {};
     const classfile::Method* entry = with_.collection.labeller().method_of(d.cause->stack.back());
@@ -188,43 +188,8 @@ class ConcretePass {
     if (!reproduces(end, run, d.where.line)) return {};
     d.is_on_jvm = true;
     d.replayed_on = "a Java virtual machine";
-    d.scenario.statements = driver.java(run.draws, programs::Notation::statements);
+    d.scenario.statements = driver.java(run.draws, drivers::Notation::statements);
     return Failed{std::move(d), oddity, run.draws};
-  }
-
-  /// A stack trace begins where the exception is constructed.
-  [[nodiscard]] bool is_constructed(const report::Cause& cause) const {
-    const report::Cause::Frame& top = cause.stack.front();
-    const classfile::Method* m = with_.collection.labeller().method_of(top);
-    if (m == nullptr || !m->code) return false;
-    const classfile::ClassFile& c = *with_.collection.classes().find(top.owner).value();
-    return std::ranges::any_of(m->code->instructions, [&](const classfile::Instruction& i) {
-      return i.opcode == classfile::Opcode::invokespecial &&
-             called(c, i).owner.name == cause.thrown &&
-             m->code->line_of(i.pc).value_or(0) == top.line;
-    });
-  }
-
-  [[nodiscard]] Defect defect_of(const jvm::FailedRun& run) const {
-    Defect d;
-    report::Cause& cause = d.cause.emplace();
-    for (const auto& [owner, method, line] : run.stack) {
-      cause.stack.push_back({owner, method, line, !attempt_.is_library(owner)});
-      if (cause.stack.back().is_users && d.where.line == 0) d.where.line = line;
-    }
-    d.kind = OutcomeKind::cut;
-    d.scenario.outcome = {java::Outcome::Kind::never_ends};
-    if (run.exception.empty() || run.stack.empty()) return d;
-    d.scenario.outcome = {java::Outcome::Kind::throws, run.exception};
-    cause.thrown = run.exception;
-    std::ranges::replace(cause.thrown, '.', '/');
-    d.kind = run.exception == "java.lang.AssertionError" ? OutcomeKind::assertion_failure
-                                                         : OutcomeKind::exception;
-    for (const auto& [name, kind] : kRaised)
-      if (name == run.exception && !is_constructed(cause)) d.kind = kind;
-    cause.is_by_throw = d.kind == OutcomeKind::exception;
-    if (cause.is_by_throw) d.exception = classfile::simple_name(cause.thrown);
-    return d;
   }
 
   const ConcreteContext& with_;
@@ -234,7 +199,47 @@ class ConcretePass {
   Found found_{};
 };
 
+/// A stack trace begins where the exception is constructed.
+bool is_constructed(const Collection& collection, const report::Cause& cause) {
+  const report::Cause::Frame& top = cause.stack.front();
+  const classfile::Method* m = collection.labeller().method_of(top);
+  if (m == nullptr || !m->code) return false;
+  const classfile::ClassFile& c = *collection.classes().find(top.owner).value();
+  return std::ranges::any_of(m->code->instructions, [&](const classfile::Instruction& i) {
+    return i.opcode == classfile::Opcode::invokespecial &&
+           called(c, i).owner.name == cause.thrown &&
+           m->code->line_of(i.pc).value_or(0) == top.line;
+  });
+}
+
 }  // namespace
+
+Defect defect_of(const jvm::FailedRun& run, const Collection& collection,
+                 const check::Attempt& attempt) {
+  Defect d;
+  report::Cause& cause = d.cause.emplace();
+  for (const auto& [owner, method, line] : run.stack) {
+    cause.stack.push_back({owner, method, line, !attempt.is_library(owner)});
+    if (cause.stack.back().is_users && d.where.line == 0) d.where.line = line;
+  }
+  d.kind = OutcomeKind::cut;
+  d.scenario.outcome = {java::Outcome::Kind::never_ends};
+  if (run.exception.empty() || run.stack.empty()) return d;
+  d.scenario.outcome = {java::Outcome::Kind::throws, run.exception};
+  cause.thrown = run.exception;
+  std::ranges::replace(cause.thrown, '.', '/');
+  d.kind = run.exception == "java.lang.AssertionError" ? OutcomeKind::assertion_failure
+                                                       : OutcomeKind::exception;
+  for (const auto& [name, kind] : kRaised)
+    if (name == run.exception && !is_constructed(collection, cause)) d.kind = kind;
+  cause.is_by_throw = d.kind == OutcomeKind::exception;
+  if (cause.is_by_throw) d.exception = classfile::simple_name(cause.thrown);
+  return d;
+}
+
+bool is_of_environment(const jvm::FailedRun& run) {
+  return std::ranges::count(kOfEnvironment, run.exception) > 0;
+}
 
 /// All the work is charged, since a program that reads the clock would use another amount each time.
 Reached reached_by(Goal goal, const jvm::Fuzzed& fuzzed, task::Work work) {
@@ -257,7 +262,7 @@ bool is_last(const jvm::Fuzzed& fuzzed, Found& found) {
   return true;
 }
 
-jvm::Ending replayed_alone(const programs::Drivers& drivers, const programs::Driver& driver,
+jvm::Ending replayed_alone(const drivers::Drivers& drivers, const drivers::Driver& driver,
                            std::chrono::milliseconds at_most, const check::Attempt& attempt) {
   drivers.install(driver);
   lower::JavaNames names;
@@ -266,9 +271,9 @@ jvm::Ending replayed_alone(const programs::Drivers& drivers, const programs::Dri
                            at_most, attempt.patience);
 }
 
-bool needs_particular_values(const ConcreteContext& context, programs::DriverWish wish,
+bool needs_particular_values(const ConcreteContext& context, drivers::DriverWish wish,
                              const Failed& failed, const cage::Patience& patience) {
-  wish.values = programs::Values::drawn;
+  wish.values = drivers::Values::drawn;
   wish.given.clear();
   wish.has_long_arrays = true;
   const auto driver = context.drivers.make(wish);

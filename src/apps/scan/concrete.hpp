@@ -13,7 +13,7 @@ namespace heapsum::scan {
 
 struct ConcreteContext {
   const Group& group;
-  const programs::Drivers& drivers;
+  const drivers::Drivers& drivers;
   const Collection& collection;
   const std::set<report::Label>& shown;
   jvm::Fuzzer& fuzzer;
@@ -23,15 +23,19 @@ struct ConcreteContext {
 Found run_concretely(const ConcreteContext& context, const Search& search,
                      const check::Attempt& attempt);
 
+/// Returns the defect as far as a stack trace tells it.
+report::Defect defect_of(const jvm::FailedRun& run, const Collection& collection,
+                         const check::Attempt& attempt);
+bool is_of_environment(const jvm::FailedRun& run);
 /// Returns the progress of a goal after a campaign with this work.
 Reached reached_by(Goal goal, const jvm::Fuzzed& fuzzed, task::Work work);
 /// No further campaign can run. Notes the reason, unless it is the time.
 bool is_last(const jvm::Fuzzed& fuzzed, Found& found);
 /// Runs a driver whose values are given, with fresh static fields and real identity hash codes.
-jvm::Ending replayed_alone(const programs::Drivers& drivers, const programs::Driver& driver,
+jvm::Ending replayed_alone(const drivers::Drivers& drivers, const drivers::Driver& driver,
                            std::chrono::milliseconds at_most, const check::Attempt& attempt);
 /// The same calls, and those near them, do not fail there with numbers from 1 to 8 and long arrays.
-bool needs_particular_values(const ConcreteContext& context, programs::DriverWish wish,
+bool needs_particular_values(const ConcreteContext& context, drivers::DriverWish wish,
                              const Failed& failed, const cage::Patience& patience);
 
 }  // namespace heapsum::scan

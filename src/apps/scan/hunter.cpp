@@ -9,6 +9,7 @@
 
 #include "concrete.hpp"
 #include "laws.hpp"
+#include "walks.hpp"
 
 namespace heapsum::scan {
 
@@ -20,13 +21,14 @@ Hunter::Hunter(const programs::Project& project, const Settings& settings,
       collection_(collection),
       ends_(ends),
       folder_(cage::temporary_folder()),
-      java_(project.place().home, "", settings.trust) {
+      jvms_(settings.jvms ? settings.jvms
+                          : std::make_shared<Jvms>(project.place().home, settings.trust)) {
   for (const Group& group : groups)
     drivers_.emplace_back(*group.api, group.place, group.clauses, folder_.path());
   if (settings.trust != jvm::Trust::off) java_.warm_up();
   if (std::ranges::all_of(groups, [](const Group& group) { return group.laws.empty(); })) return;
   const std::string& laws = laws_.emplace(cage::temporary_folder()).path();
-  law_trouble_ = programs::compile_laws(project.place().home, laws, ends.of_replays);
+  law_trouble_ = drivers::compile_laws(project.place().home, laws, ends.of_replays);
   std::error_code failed;
   std::filesystem::copy(laws, folder_.path(), std::filesystem::copy_options::recursive, failed);
   if (failed) throw WriteFailure(folder_.path(), failed.message());
@@ -43,6 +45,14 @@ check::Attempt Hunter::attempt_for(const Search& search) const {
     return at && !search.known.contains(*at);
   };
   return attempt;
+}
+
+check::Attempt Hunter::last_attempt() {
+  return {.how = {.budget = settings_.budget},
+          .deadline = ends_.of_search,
+          .java = settings_.trust == jvm::Trust::off ? nullptr : &java_,
+          .patience = ends_.of_replays,
+          .is_library = [this](const std::string& name) { return !project_.has(name); }};
 }
 
 Found Hunter::search(const Search& search, task::Deadline deadline) {
@@ -78,6 +88,7 @@ Found Hunter::with_fuzzer(const Search& search, check::Attempt attempt, jvm::Fuz
   if (is_of_laws && !law_trouble_.empty()) return {.law_trouble = law_trouble_};
   fuzzer.reset(context.group.place.class_path + (laws_ ? ":" + laws_->path() : ""));
   if (search.input != Input::symbolic) attempt.java = &java_;
+  if (search.walks) return run_walks(context, search, attempt);
   Found found;
   if (is_of_laws)
     found = search_laws(context, search, attempt);
@@ -115,7 +126,7 @@ Reached Hunter::symbolically(const Search& search, check::Attempt attempt) {
   reached.attempted = check::attempt_driver(drivers_[search.group], driver.value(), attempt);
   for (report::Defect& d : std::exchange(reached.attempted.defects, {})) {
     const jvm::Draws draws = driver.value().draws_in(d.scenario);
-    programs::Oddity oddity = driver.value().oddity(draws);
+    drivers::Oddity oddity = driver.value().oddity(draws);
     // The solver gives 0 to any number that does not matter, so a 0 is evidence only for a divisor.
     oddity.has_nonpositive_setting &= d.kind == report::OutcomeKind::division_by_zero;
     reached.failures.push_back({std::move(d), oddity, draws});

@@ -16,6 +16,14 @@
 
 namespace heapsum::scan {
 
+/// Each starts with its first request.
+struct Jvms {
+  Jvms(const std::string& home, jvm::Trust trust) : of_replays(home, "", trust) {}
+
+  jvm::Machine of_replays;
+  std::vector<std::unique_ptr<jvm::Fuzzer>> idle{};
+};
+
 class Hunter {
  public:
   struct Ends {
@@ -28,6 +36,8 @@ class Hunter {
 
   /// Several threads may call it at once, for one group.
   Found search(const Search& search, task::Deadline deadline);
+  /// Returns the JVM and the limits for a search that comes after all others.
+  check::Attempt last_attempt();
 
  private:
   Found with_fuzzer(const Search& search, check::Attempt attempt, jvm::Fuzzer& fuzzer);
@@ -40,14 +50,15 @@ class Hunter {
   std::deque<Group>& groups_;
   const Collection& collection_;
   Ends ends_;
-  cage::Scratch folder_;                     // of all drivers
-  std::deque<programs::Drivers> drivers_{};  // by group
-  jvm::Machine java_;
+  cage::Scratch folder_;                    // of all drivers
+  std::deque<drivers::Drivers> drivers_{};  // by group
+  std::shared_ptr<Jvms> jvms_;
+  jvm::Machine& java_ = jvms_->of_replays;
   std::optional<cage::Scratch> laws_{};  // their classes, if a group has laws
   std::string law_trouble_{};
   std::mutex mutex_{};
   std::optional<std::size_t> group_{};  // whose class path the machines have
-  std::vector<std::unique_ptr<jvm::Fuzzer>> idle_{};
+  std::vector<std::unique_ptr<jvm::Fuzzer>>& idle_ = jvms_->idle;
 };
 
 }  // namespace heapsum::scan

@@ -8,7 +8,7 @@
 namespace heapsum::scan {
 
 void Interim::add(const std::vector<Failed>& failures, const programs::Entry& entry,
-                  const programs::LawCase* law) {
+                  const drivers::LawCase* law) {
   if (!settings_.on_interim) return;
   const std::lock_guard lock(mutex_);
   for (Failed failed : failures) {

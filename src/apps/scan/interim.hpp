@@ -7,7 +7,7 @@
 #include <mutex>
 
 #include <heapsum/apps/scan/scan.hpp>
-#include <heapsum/programs/laws.hpp>
+#include <heapsum/drivers/laws.hpp>
 
 #include "collection.hpp"
 
@@ -21,7 +21,7 @@ class Interim {
 
   /// `law` is null unless these are its counterexamples.
   void add(const std::vector<Failed>& failures, const programs::Entry& entry,
-           const programs::LawCase* law);
+           const drivers::LawCase* law);
 
  private:
   void pass_on(report::ScanFinding finding);

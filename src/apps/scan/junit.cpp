@@ -9,8 +9,8 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/generated_files.hpp>
+#include <heapsum/drivers/laws.hpp>
 #include <heapsum/java/junit.hpp>
-#include <heapsum/programs/laws.hpp>
 
 namespace heapsum::scan {
 
@@ -46,7 +46,7 @@ std::string test_class(const std::string& name, const std::vector<java::TestMeth
        .version = junit == JUnit::four ? java::JUnit::four : java::JUnit::five,
        .annotation = R"(@SuppressWarnings({"rawtypes", "unchecked", "deprecation"}))",
        .tests = tests,
-       .after = programs::nested_laws(laws)});
+       .after = drivers::nested_laws(laws)});
 }
 
 }  // namespace

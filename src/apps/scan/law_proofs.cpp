@@ -32,11 +32,11 @@ constexpr const char* kOnlyWithCache =
     "it fails only in a state for which no calls were found, and hashCode has a cache; "
     "--assume-method can say what that holds";
 
-std::string proof_class(const programs::LawProof& proof) {
+std::string proof_class(const drivers::LawProof& proof) {
   return proof.of.owner.substr(0, proof.of.owner.rfind('/') + 1) + kProofClass;
 }
 
-std::string row_name(const programs::LawProof& proof) {
+std::string row_name(const drivers::LawProof& proof) {
   return fmt::format("{}.{} ({} law{}{})", classfile::java_name(proof.of.owner), proof.of.member(),
                      name_of(proof.of.law), proof.detail.empty() ? "" : ", ", proof.detail);
 }
@@ -63,8 +63,8 @@ class LawCheck {
                       project.all_classes());
     const programs::Selection selection(project.wanted());
     for (const std::string& name : project.classes())
-      for (const programs::LawCase& law : programs::law_cases(api, name, selection))
-        std::ranges::move(programs::proofs_of(api, law), std::back_inserter(proofs_));
+      for (const drivers::LawCase& law : drivers::law_cases(api, name, selection))
+        std::ranges::move(drivers::proofs_of(api, law), std::back_inserter(proofs_));
   }
 
   Result<report::CheckFindings, std::string> run(const std::set<std::string>& baseline,
@@ -90,11 +90,11 @@ class LawCheck {
   [[nodiscard]] std::vector<std::string> write_sources(const std::string& folder) const {
     std::map<std::string, std::string> bodies;
     for (std::size_t n = 0; n < proofs_.size(); ++n)
-      if (const programs::LawProof& proof = proofs_[n]; proof.obstacle.empty())
+      if (const drivers::LawProof& proof = proofs_[n]; proof.obstacle.empty())
         bodies[proof_class(proof)] += fmt::format(
             "static void law{}({}) {{ try {{ {} }} catch ({} broken) {{ assert false; }} catch "
             "(java.lang.Exception refused) {{}} }}\n",
-            n, proof.parameters, proof.body, programs::kBrokenLaw);
+            n, proof.parameters, proof.body, drivers::kBrokenLaw);
     std::vector<std::string> files;
     for (const auto& [name, body] : bodies)
       write_file(files.emplace_back(fmt::format("{}/{}.java", folder, name)),
@@ -136,7 +136,7 @@ class LawCheck {
     if (what.sources.empty()) return {};
     const Budget patience =
         settings_.how.budget.until(task::deadline_of(settings_.how.budget.timeout_seconds, begin_));
-    trouble_ = programs::compile_laws(what.home, laws.path(), patience);
+    trouble_ = drivers::compile_laws(what.home, laws.path(), patience);
     if (!trouble_.empty()) return {};
     if (const cage::RunEnd end = jvm::compile(what, patience); !end.is_success()) {
       const std::size_t error = std::min(end.output.find("error: "), end.output.size());
@@ -166,7 +166,7 @@ class LawCheck {
   /// Gives the counterexamples on symbolic objects to Settings::on_interim, each as the defect of its law.
   void pass_on(const report::CheckFindings& explored) const {
     for (report::Defect d : explored.defects) {
-      const auto proof = std::ranges::find_if(proofs_, [&](const programs::LawProof& one) {
+      const auto proof = std::ranges::find_if(proofs_, [&](const drivers::LawProof& one) {
         return d.entry.ends_with(fmt::format("{}.law{}", kProofClass, &one - proofs_.data()));
       });
       if (proof == proofs_.end() || proof->has_cache || !breaks_law(d)) continue;
@@ -213,7 +213,7 @@ class LawCheck {
   }
 
   /// Returns the calls that break the law with this source location.
-  [[nodiscard]] std::optional<report::Defect> by_calls(const programs::LawProof& proof,
+  [[nodiscard]] std::optional<report::Defect> by_calls(const drivers::LawProof& proof,
                                                        const report::PlaceInSource& where) const {
     for (const report::ScanFinding& one : by_calls_)
       if (one.owner == proof.of.owner && one.defect.where.line == where.line &&
@@ -227,7 +227,7 @@ class LawCheck {
 
   /// A law is the one obligation of its table, so a counterexample leaves nothing open.
   [[nodiscard]] verdict::Table restated(std::size_t n) const {
-    const programs::LawProof& proof = proofs_[n];
+    const drivers::LawProof& proof = proofs_[n];
     verdict::Searched search{explored_row(n)};
     report::MethodCheck& row = search.row;
     const auto symbolic = std::ranges::find_if(explored_.defects, [&](const report::Defect& d) {
@@ -267,7 +267,7 @@ class LawCheck {
     std::map<verdict::FindingKey, const report::Defect*> first;
     std::vector<report::Defect*> all, distinct;
     for (verdict::Table& table : tables)
-      for (verdict::Confirmed& failure : table.confirmed) all.push_back(&failure.defect);
+      std::ranges::copy(table.defects(), std::back_inserter(all));
     for (report::Defect* d : all)
       if (first.emplace(verdict::key_of(d->kind, d->where), d).second) distinct.push_back(d);
     collection_.mark_known(distinct, *baseline_);
@@ -285,7 +285,7 @@ class LawCheck {
     all.properties.clear();
     for (const verdict::Table& table : tables)
       for (report::Property& p : table.properties()) {
-        p.is_excused = !table.confirmed.empty() && table.confirmed.front().defect.is_warning;
+        p.is_excused = !table.confirmed().empty() && table.confirmed().front().defect.is_warning;
         all.properties.push_back(std::move(p));
       }
     std::set<std::string> files;
@@ -303,7 +303,7 @@ class LawCheck {
   const check::Settings settings_;
   const Collection collection_;
   const task::Clock::time_point begin_ = task::Clock::now();
-  std::vector<programs::LawProof> proofs_{};
+  std::vector<drivers::LawProof> proofs_{};
   const std::set<std::string>* baseline_ = nullptr;
   std::string trouble_{};
   report::CheckFindings explored_{};

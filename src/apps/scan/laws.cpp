@@ -29,7 +29,7 @@ class LawSearch {
 
  private:
   /// Returns false if no further search can run.
-  bool draw(const programs::Driver& driver, Reached& into) {
+  bool draw(const drivers::Driver& driver, Reached& into) {
     const Goal goal = into.goal;
     const jvm::Fuzzed fuzzed = with_.fuzzer.search(
         driver.classes, {{}, goal.wish.seed, search_.work, goal.numbers == Numbers::small},
@@ -42,7 +42,7 @@ class LawSearch {
     for (const jvm::FailedRun& run : fuzzed.failures)
       if (!goal.broken.contains(run.subject)) confirm(goal.wish, run.draws, into);
     // All identity hash codes of the fuzzer are equal, so only a replay shows a hash that depends on them.
-    if (into.failures.empty() && fuzzed.is_called && goal.wish.law == programs::Law::hash &&
+    if (into.failures.empty() && fuzzed.is_called && goal.wish.law == drivers::Law::hash &&
         goal.wish.seed <= 3) {
       replay(goal.wish,
              {.draws = fuzzed.witness,
@@ -53,9 +53,9 @@ class LawSearch {
     return true;
   }
 
-  void solve(const programs::Driver& driver, Reached& into) {
+  void solve(const drivers::Driver& driver, Reached& into) {
     const auto is_of_law = [](const report::Defect& d) {
-      return d.cause && classfile::java_name(d.cause->thrown) == programs::kBrokenLaw;
+      return d.cause && classfile::java_name(d.cause->thrown) == drivers::kBrokenLaw;
     };
     check::Attempt alone = attempt_;
     alone.java = nullptr;
@@ -68,19 +68,19 @@ class LawSearch {
         confirm(into.goal.wish, driver.draws_in(d.scenario), into);
   }
 
-  void confirm(programs::DriverWish wish, const jvm::Draws& draws, Reached& into) {
-    wish.values = programs::Values::drawn;
+  void confirm(drivers::DriverWish wish, const jvm::Draws& draws, Reached& into) {
+    wish.values = drivers::Values::drawn;
     const auto driver = with_.drivers.make(wish);
     const auto least =
         driver ? with_.fuzzer.shrink(driver.value().classes, draws, {}, attempt_.patience)
                : std::nullopt;
-    if (least && least->exception == programs::kBrokenLaw &&
+    if (least && least->exception == drivers::kBrokenLaw &&
         !into.goal.broken.contains(least->subject))
       replay(wish, *least, into);
   }
 
-  void replay(programs::DriverWish wish, const jvm::FailedRun& run, Reached& into) {
-    wish.values = programs::Values::given;
+  void replay(drivers::DriverWish wish, const jvm::FailedRun& run, Reached& into) {
+    wish.values = drivers::Values::given;
     wish.given = run.draws;
     const auto driver = with_.drivers.make(wish);
     if (!driver) return;
@@ -90,13 +90,13 @@ class LawSearch {
       found_.trouble = "a law could not be replayed, because " + end.why;
       found_.has_jvm_failed = true;
     }
-    if (end.exception != programs::kBrokenLaw || !end.refused.empty()) return;
+    if (end.exception != drivers::kBrokenLaw || !end.refused.empty()) return;
     report::Defect d;
     d.label = report::Label::broken_law;
     d.values = {run.message};
     d.is_on_jvm = true;
     d.replayed_on = "a Java virtual machine";
-    d.scenario.statements = driver.value().java(run.draws, programs::Notation::statements);
+    d.scenario.statements = driver.value().java(run.draws, drivers::Notation::statements);
     into.failures.push_back(
         {std::move(d), driver.value().oddity(run.draws), run.draws, false, run.subject});
   }
@@ -114,7 +114,7 @@ Found search_laws(const ConcreteContext& context, const Search& search,
   return LawSearch(context, search, attempt).run();
 }
 
-void locate(report::Defect& defect, const programs::LawCase& law, const std::string& subject) {
+void locate(report::Defect& defect, const drivers::LawCase& law, const std::string& subject) {
   defect.kind = report::OutcomeKind::assertion_failure;
   defect.exception.clear();
   defect.where = {law.line, 0, law.sentence(subject)};

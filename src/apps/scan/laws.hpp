@@ -2,7 +2,7 @@
 // The search for broken laws, in both passes. A JVM shrinks each counterexample, gives its values, and replays it alone.
 #pragma once
 
-#include <heapsum/programs/laws.hpp>
+#include <heapsum/drivers/laws.hpp>
 
 #include "concrete.hpp"
 
@@ -13,6 +13,6 @@ Found search_laws(const ConcreteContext& context, const Search& search,
                   const check::Attempt& attempt);
 
 /// Says which law the defect breaks, and where.
-void locate(report::Defect& defect, const programs::LawCase& law, const std::string& subject = {});
+void locate(report::Defect& defect, const drivers::LawCase& law, const std::string& subject = {});
 
 }  // namespace heapsum::scan

@@ -92,7 +92,7 @@ void add_laws(const programs::Project& project, const Settings& settings, progra
   for (const std::string& name : project.classes()) {
     Group& group = group_for(project, name, access, groups);
     if (wants_only_laws(settings)) group.methods.clear();
-    for (programs::LawCase& law : programs::law_cases(*group.api, name, selection))
+    for (drivers::LawCase& law : drivers::law_cases(*group.api, name, selection))
       if (project.has(law.declared_in)) group.laws.push_back(std::move(law));
   }
 }

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include <heapsum/apps/scan/scan.hpp>
+#include <heapsum/drivers/laws.hpp>
 #include <heapsum/programs/api.hpp>
-#include <heapsum/programs/laws.hpp>
 #include <heapsum/programs/project.hpp>
 
 namespace heapsum::scan {
@@ -27,7 +27,7 @@ struct Group {
   std::vector<programs::ClausePlace> clauses{};
   std::vector<Method> methods{};
   std::map<programs::Entry, std::string> inherited_from{};
-  std::vector<programs::LawCase> laws{};
+  std::vector<drivers::LawCase> laws{};
 };
 
 /// Takes only the public methods of a class in an archive. A class that overrides a hidden method also gets those that it

@@ -34,7 +34,7 @@ bool is_precondition(const classfile::ClassFile& c, const classfile::Code& code,
 
 }  // namespace
 
-std::string_view rejection_by_input(const report::Defect& defect, const programs::Oddity& oddity,
+std::string_view rejection_by_input(const report::Defect& defect, const drivers::Oddity& oddity,
                                     const classfile::ClassFile& c, const classfile::Method& m) {
   const auto asks_iterator = [&](const classfile::Instruction& i) {
     return classfile::is_call(i.opcode) && called(c, i).name == "hasNext" &&

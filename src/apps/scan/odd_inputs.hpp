@@ -4,13 +4,13 @@
 
 #include <string_view>
 
-#include <heapsum/programs/drivers.hpp>
+#include <heapsum/drivers/drivers.hpp>
 #include <heapsum/report/check.hpp>
 
 namespace heapsum::scan {
 
 /// Returns the reason, or an empty string. The defect is in the method, and its input is the smallest that was found.
-std::string_view rejection_by_input(const report::Defect& defect, const programs::Oddity& oddity,
+std::string_view rejection_by_input(const report::Defect& defect, const drivers::Oddity& oddity,
                                     const classfile::ClassFile& c, const classfile::Method& m);
 
 }  // namespace heapsum::scan

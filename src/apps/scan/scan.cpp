@@ -19,6 +19,8 @@
 #include "hunter.hpp"
 #include "interim.hpp"
 #include "laws.hpp"
+#include "states.hpp"
+#include "walks.hpp"
 
 namespace heapsum::scan {
 
@@ -56,7 +58,7 @@ struct Method {
   bool is_exhausted = false;               // and the bounds left nothing out of it
   bool is_costly = false;                  // a driver with several calls was stopped
   bool is_bounded = false;
-  const programs::LawCase* law = nullptr;  // it is searched in place of failures of the method
+  const drivers::LawCase* law = nullptr;   // it is searched in place of failures of the method
   std::map<std::string, Failed> broken{};  // the counterexamples of that law, by subject
 };
 
@@ -91,21 +93,26 @@ class Scan {
       for (const auto& [entry, is_public] : group.methods)
         all.push_back(
             {entry, {entry.shown(), entry.method.substr(entry.method.find('(')), is_public}});
-      for (const programs::LawCase& law : group.laws) {
+      for (const drivers::LawCase& law : group.laws) {
         const programs::Entry entry{law.owner, law.constant.empty() ? law.method : law.constant};
         all.push_back({.entry = entry, .shown = {entry.shown(), {}}, .law = &law});
       }
     }
   }
 
-  report::ScanFindings run() && {
+  report::ScanFindings run(const programs::Project& project) && {
     calls::Schedule schedule(calls::Schedule::Aim::failures);
     while (const auto step = schedule.next()) {
       step_ = *step;
       for (std::size_t g = 0; g < groups_.size() && is_round_wanted(); ++g)
-        for (const Subjects subjects : {Subjects::methods, Subjects::laws}) run_round(g, subjects);
+        for (const Subjects subjects : {Subjects::methods, Subjects::laws}) {
+          run_round(g, subjects);
+          if (step_.number == calls::kFirstRounds && settings_.methods.empty())
+            walk_classes(g, subjects);
+        }
       schedule.note(step_, std::exchange(yield_, Yield::idle));
     }
+    for (const Group& group : groups_) add_states(project, group);
     for (std::vector<Method>& group : methods_) collect_laws(group);
     if (found_.trouble.empty()) found_.trouble = law_trouble_;
     std::move(collection_).move_into(found_, settings_.baseline);
@@ -121,6 +128,18 @@ class Scan {
  private:
   enum class Subjects : std::uint8_t { methods, laws };
 
+  void add_states(const programs::Project& project, const Group& group) {
+    if (!settings_.methods.empty() || settings_.passes == Passes::concrete ||
+        wants_only_laws(settings_) || group.classes || !project.wanted().unknown.empty())
+      return;
+    LinkedClasses linked = search_states(project, group, collection_, hunter_.last_attempt());
+    std::ranges::move(linked.covered, std::back_inserter(found_.states));
+    for (auto& [entry, failed] : linked.failures) {
+      interim_.add({failed}, entry, nullptr);
+      add_failure(std::move(failed), entry);
+    }
+  }
+
   /// A class may not mean to keep the alias law if most of its writing methods break it, so those findings come later.
   void collect_laws(std::vector<Method>& all) {
     std::map<std::string, int> lead;
@@ -131,13 +150,13 @@ class Scan {
         found_.untested_laws.push_back(
             fmt::format("{}: {} law not tested: {}", m.shown.entry, name_of(m.law->law),
                         m.shown.obstacle.empty() ? usual_obstacle(m) : m.shown.obstacle));
-      else if (m.law->law == programs::Law::alias)
+      else if (m.law->law == drivers::Law::alias)
         lead[m.law->owner] += m.broken.empty() ? 1 : -1;
     }
     for (Method& m : all)
       for (auto& [subject, failed] : m.broken) {
         locate(failed.defect, *m.law, subject);
-        const bool is_usual = m.law->law == programs::Law::alias && lead[m.law->owner] < 0;
+        const bool is_usual = m.law->law == drivers::Law::alias && lead[m.law->owner] < 0;
         collection_.add(std::move(failed), m.entry, is_usual ? Rank::late : Rank::by_input);
       }
   }
@@ -146,7 +165,7 @@ class Scan {
   [[nodiscard]] bool takes_law(const Method& m) const {
     if (m.broken.contains("") || !law_trouble_.empty() || step_.pass > 1) return false;
     // Most methods whose premise no calls have met write to no operand.
-    if (m.law->law == programs::Law::alias && !m.shown.is_called && m.samples.count > 2)
+    if (m.law->law == drivers::Law::alias && !m.shown.is_called && m.samples.count > 2)
       return false;
     return is_concrete() ||
            (round().input == Input::built && round().takes == Takes::unsettled && step_.pass == 0);
@@ -240,6 +259,46 @@ class Scan {
       run_batch(batch, common, reporter);
     }
     if (subjects == Subjects::laws) time_of_laws_ += Clock::now() - round_begin_;
+  }
+
+  /// The walks of a class get the work of a few methods in this round.
+  void walk_classes(std::size_t group, Subjects subjects) {
+    constexpr Work kMethodsOfWalks = 2;
+    std::map<std::string, std::vector<Method*>> by_class;
+    for (Method& m : methods_[group])
+      if (subjects == Subjects::methods
+              ? m.law == nullptr
+              : m.law != nullptr && m.law->law == drivers::Law::collection && m.broken.empty())
+        by_class[m.entry.owner].push_back(&m);
+    std::vector<Search> searches;
+    for (const auto& [name, methods] : by_class) {
+      if (step_.pass > 1 || is_over() ||
+          std::ranges::none_of(methods, [&](Method* m) { return is_taken(*m); }))
+        continue;
+      Search search{.group = group,
+                    .input = Input::concrete,
+                    .walks = walks_for(groups_[group], name, methods[0]->law)};
+      for (const Method* m : methods)
+        search.goals.push_back(
+            {{.owner = name,
+              .method = m->entry.method,
+              .law = m->law != nullptr ? std::optional(m->law->law) : std::nullopt}});
+      if (search.walks) searches.push_back(std::move(search));
+    }
+    std::vector<Found> results(searches.size());
+    scheduler_.round(task::all_tasks(searches.size()), [&](const task::Turn& turn) {
+      Search& search = searches[turn.task];
+      search.walks->work = std::min(kMethodsOfWalks * round().work,
+                                    turn.work.value_or(~Work{0}) / (2 * kConcreteShares));
+      if (limit().empty()) results[turn.task] = search_(search, turn.deadline);
+      return task::Usage{search.walks->work};
+    });
+    for (Found& found : results)
+      for (std::size_t n = 0; n < found.goals.size(); ++n) {
+        Method& m = *by_class.at(found.goals[n].goal.wish.owner).at(n);
+        interim_.add(found.goals[n].failures, m.entry, m.law);
+        take_failures(m, std::move(found.goals[n]));
+      }
   }
 
   /// Rounds that differ only in their work are one search, which pauses between them.
@@ -371,11 +430,15 @@ class Scan {
     for (Failed& failed : reached.failures) {
       if (auto at = failed.oddity ? std::nullopt : collection_.suspect(failed.defect))
         m.suspects.push_back(*std::move(at));
-      const report::Defect* kept = collection_.add(std::move(failed), m.entry);
-      if (kept == nullptr || kept->label != report::Label::bug) continue;
-      yield_ = Yield::something;
-      if (settings_.on_bug) settings_.on_bug(*kept);
+      add_failure(std::move(failed), m.entry);
     }
+  }
+
+  void add_failure(Failed failed, const programs::Entry& entry) {
+    const report::Defect* kept = collection_.add(std::move(failed), entry);
+    if (kept == nullptr || kept->label != report::Label::bug) return;
+    yield_ = Yield::something;
+    if (settings_.on_bug) settings_.on_bug(*kept);
   }
 
   [[nodiscard]] std::string usual_obstacle(const Method& m) const {
@@ -424,7 +487,8 @@ class Scan {
 report::ScanFindings scanned(const programs::Project& project, const Settings& settings,
                              Clock::time_point begin, cluster::Job* job) {
   if (job != nullptr) begin -= job->head_start();
-  report::ScanFindings found = Scan(project, settings, ends_of(settings.budget, begin), job).run();
+  report::ScanFindings found =
+      Scan(project, settings, ends_of(settings.budget, begin), job).run(project);
   std::set<std::string> files;
   for (const report::ScanFinding& one : found.findings) files.insert(one.defect.where.file);
   found.sources = check::sources_in(project, files);

@@ -22,7 +22,7 @@ using calls::Numbers;
 
 /// The search in one method.
 struct Goal {
-  programs::DriverWish wish{};
+  drivers::DriverWish wish{};
   Numbers numbers = Numbers::any;
   lower::Extent extent{};
   task::Bookmark bookmark{};
@@ -37,6 +37,8 @@ struct Search {
   std::uint32_t length = 0;    // of strings and new arrays
   task::Work work = 0;         // for each goal
   std::set<Location> known{};  // no failure at these is replayed
+  std::optional<jvm::WalkWish>
+      walks{};  // they take the place of drivers, and each goal is one member of their class
 };
 
 struct Reached {

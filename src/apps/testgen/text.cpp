@@ -167,9 +167,26 @@ class MeasuredText {
       if (const std::size_t open = there.size() - taken(there, met_); open > 0)
         fmt::print(out, "  {}:{}: {} of {} {} in no test\n", c.source_file.value_or(c.name), line,
                    open, counted(there.size(), "branch"), open == 1 ? "is" : "are");
+    if (calls_.has_tried_writes) write_unnoticed(out);
   }
 
  private:
+  void write_unnoticed(std::ostream& out) const {
+    std::map<std::pair<std::string, std::uint32_t>, std::set<std::string>> fields;
+    std::size_t open = 0;
+    for (const calls::Write& write : calls_.branches.writes()) {
+      if (met_.contains("shows " + write.name) || met_.contains("shows " + write.name + "r"))
+        continue;
+      fields[{write.file, write.line}].insert(write.field);
+      ++open;
+    }
+    if (open > 0)
+      fmt::print(out, "{} of {} noticed by no test of calls\n", open,
+                 counted(calls_.branches.writes().size(), "write"));
+    for (const auto& [where, names] : fields)
+      fmt::print(out, "  {}:{}: {}\n", where.first, where.second, fmt::join(names, ", "));
+  }
+
   static std::size_t taken(const std::vector<calls::Branch>& all, const calls::Goals& goals) {
     return static_cast<std::size_t>(
         std::ranges::count_if(all, [&](const calls::Branch& b) { return b.is_among(goals); }));

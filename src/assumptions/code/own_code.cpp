@@ -6,10 +6,7 @@
 #include <boost/graph/breadth_first_search.hpp>
 #include <boost/graph/strong_components.hpp>
 
-#include <heapsum/classfile/overriding.hpp>
 #include <heapsum/classfile/signatures.hpp>
-
-#include "library.hpp"
 
 namespace heapsum::assumptions {
 
@@ -54,13 +51,6 @@ std::vector<std::string> classes_named_in(const classfile::ClassFile& file) {
   return all;
 }
 
-Opcode opcode_of(classfile::ReferenceKind kind) {
-  using Kind = classfile::ReferenceKind;
-  if (kind == Kind::invoke_static) return Opcode::invokestatic;
-  const bool is_virtual = kind == Kind::invoke_virtual || kind == Kind::invoke_interface;
-  return is_virtual ? Opcode::invokevirtual : Opcode::invokespecial;
-}
-
 /// A constructor of this JDK exception may run an override of the program.
 bool calls_back(OwnCode& code, const std::string& owner) {
   const auto is_called = [](const classfile::Method& m) {
@@ -84,28 +74,32 @@ std::optional<std::size_t> OwnMethod::parameter_number(Def def) const {
 
 std::vector<std::pair<At, std::size_t>> uses_of(const OwnMethod& m, Def def) {
   std::vector<std::pair<At, std::size_t>> all;
-  for (At at{&m, 0}; at.index < m.code().size(); ++at.index)
-    for (std::size_t word = 0; word < at.operands().size(); ++word)
-      if (at.operands()[word].defs.contains(def)) all.emplace_back(at, word);
+  for (const auto [index, word] : m.flow.uses(def)) all.emplace_back(At{&m, index}, word);
   return all;
 }
 
 OwnCode::OwnCode(classfile::ClassPath& path, const std::vector<std::string>& seeds,
                  const std::string& entry, const Budget& budget)
     : budget_(budget),
-      hierarchy_(path, [](std::string_view) { return std::optional<std::string>(); }) {
-  add_classes(seeds);
-  graph_ = boost::adjacency_list<>(methods_.size());
-  for (const auto pass : {&OwnCode::add_lambda, &OwnCode::add_edges})
-    for (const OwnMethod& m : methods_) {
-      if (budget.is_expired()) return;
-      for (std::size_t n = 0; n < m.code().size(); ++n) (this->*pass)({&m, n});
-    }
+      hierarchy_(path, analysis::no_built_in),
+      code_(hierarchy_, classes_from(seeds)),
+      graph_(code_.methods().size()) {
+  for (const MethodPlace& m : code_.methods()) {
+    if (budget.is_expired()) return;
+    by_method_[m.method] = &methods_.emplace_back(OwnMethod{methods_.size(), m, code_.flow(m)});
+  }
+  for (const analysis::Function* f : code_.functions())
+    lambdas_.push_back({{method(f->at.in.method), f->at.index}, f->site, f->target, f->call});
+  for (const OwnMethod& m : methods_) {
+    if (budget.is_expired()) return;
+    for (std::size_t n = 0; n < m.code().size(); ++n) add_edges({&m, n});
+  }
   find_roles(entry);
 }
 
 /// A class comes with its whole nest, since these share their private members.
-void OwnCode::add_classes(const std::vector<std::string>& seeds) {
+std::vector<std::string> OwnCode::classes_from(const std::vector<std::string>& seeds) {
+  std::vector<std::string> all;
   std::deque<std::string> waiting(seeds.begin(), seeds.end());
   std::set<std::string> seen, nests;
   std::size_t size = 0;
@@ -119,31 +113,17 @@ void OwnCode::add_classes(const std::vector<std::string>& seeds) {
     if (!seen.insert(name).second || hierarchy_.find(name).file == nullptr) continue;
     const Klass& k = hierarchy_.find(name);
     nests.insert(top_level(name));
-    add_class(k);
+    all.push_back(name);
     for (const classfile::Method& m : k.file->methods)
       size += m.code ? m.code->instructions.size() : 0;
     std::ranges::move(classes_named_in(*k.file), std::back_inserter(waiting));
   }
-}
-
-void OwnCode::add_class(const Klass& k) {
-  classes_.push_back(&k);
-  names_.insert(k.name);
-  for (const Klass* above : hierarchy_.above_of(k.name)) subtypes_[above->name].push_back(&k);
-  for (const classfile::Method& m : k.file->methods)
-    if (m.code)
-      by_method_[&m] =
-          &methods_.emplace_back(OwnMethod{methods_.size(), {&k, &m}, Flow(*k.file, m)});
+  return all;
 }
 
 const OwnMethod* OwnCode::method(const classfile::Method* method) const {
   const auto at = by_method_.find(method);
   return at == by_method_.end() ? nullptr : at->second;
-}
-
-bool OwnCode::is_nameable(const Klass& k) {
-  return std::ranges::any_of(subtypes(k.name),
-                             [](const Klass* sub) { return is_nameable_outside(*sub->file); });
 }
 
 std::optional<FieldPlace> OwnCode::field(const At& at) {
@@ -152,21 +132,6 @@ std::optional<FieldPlace> OwnCode::field(const At& at) {
   return place && is_own(place->owner->name) && place->field->flags.is_static() == is_static
              ? place
              : std::nullopt;
-}
-
-void OwnCode::add_lambda(const At& at) {
-  if (at.op() != Opcode::invokedynamic) return;
-  const classfile::ClassFile& file = at.in->file();
-  const auto& site = classfile::constant_of<classfile::InvokeDynamic>(file, at.instruction());
-  const auto& arguments = file.bootstrap_methods[site.bootstrap_method].arguments;
-  const auto* by = bootstrap_of(file, site);
-  if (by == nullptr || by->owner.name != "java/lang/invoke/LambdaMetafactory" ||
-      arguments.size() < 2 || !site.type->returns)
-    return;
-  const auto* handle = std::get_if<classfile::MethodHandle>(&file.pool[arguments[1]]);
-  if (handle == nullptr) return;
-  if (const auto* target = std::get_if<classfile::MethodRef>(&file.pool[handle->reference]))
-    lambdas_.push_back({at, &site, target, opcode_of(handle->kind)});
 }
 
 const OwnLambda* OwnCode::lambda(const At& at) const {
@@ -179,7 +144,7 @@ const Callees& OwnCode::callees(const classfile::MethodRef& ref, Opcode op) {
   Callees& all = at->second;
   if (!is_new) return all;
   const std::string owner(ref.owner.name);
-  const auto resolved = hierarchy_.method(ref);
+  const auto& [resolved, selected] = code_.dispatch(ref, op);
   const auto add = [&](const MethodPlace& place) {
     const OwnMethod* own = method(place.method);
     if (own != nullptr && std::ranges::count(all.own, own) == 0) all.own.push_back(own);
@@ -198,8 +163,7 @@ const Callees& OwnCode::callees(const classfile::MethodRef& ref, Opcode op) {
   if (op == Opcode::invokestatic || op == Opcode::invokespecial ||
       resolved->method->flags.is_private())
     return all;
-  for (const Klass* k : subtypes(owner))
-    if (const auto selected = selected_method(hierarchy_, k->name, *resolved)) add(*selected);
+  for (const analysis::Dispatch::Selected& one : selected) add(one.method);
   all.is_unknown |= all.own.empty() && all.library.empty();
   return all;
 }

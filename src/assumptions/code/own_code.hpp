@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The program's own classes, their methods with the value flow of each, and their call graph.
-// Virtual calls go to every override in these classes (class hierarchy analysis).
+// The whole program at once, for the points-to graph: the role of each method, and the uses of each field.
 #pragma once
 
 #include <deque>
@@ -8,20 +7,30 @@
 
 #include <boost/graph/adjacency_list.hpp>
 
+#include <heapsum/analysis/calls.hpp>
+#include <heapsum/analysis/jdk.hpp>
 #include <heapsum/base/budget.hpp>
 #include <heapsum/classfile/hierarchy.hpp>
 
-#include "flow.hpp"
-
 namespace heapsum::assumptions {
 
+using analysis::calls_at_once, analysis::compares_by_equals, analysis::is_known_writer,
+    analysis::is_null_check;
+using analysis::Def, analysis::Flow, analysis::kUnknownDef, analysis::parameter, analysis::Trace,
+    analysis::Word;
+using analysis::is_container, analysis::is_input_class, analysis::is_logging_class,
+    analysis::is_pooled_class, analysis::is_value_class;
+using analysis::is_self_contained, analysis::never_returns_null, analysis::result_may_wrap,
+    analysis::takes_only_text;
+using analysis::JdkClass, analysis::JdkMethod, analysis::Use, analysis::is_among, analysis::is_in,
+    analysis::use_of;
 using classfile::FieldPlace, classfile::Hierarchy, classfile::Klass, classfile::MethodPlace;
 using classfile::is_above_arrays, classfile::kObject, classfile::kString, classfile::top_level;
 
 struct OwnMethod {
   std::size_t id;
   MethodPlace place;
-  Flow flow;
+  const Flow& flow;
   bool is_root = false;        // callers outside may call it
   bool is_overriding = false;  // they may call it through a supertype
   bool is_callback = false;    // it overrides a method of code that is not analysed
@@ -80,15 +89,18 @@ class OwnCode {
   /// An analysis that runs later, on demand, bounds its own steps and asks only this.
   [[nodiscard]] bool is_cancelled() const { return budget_.is_cancelled(); }
   Hierarchy& hierarchy() { return hierarchy_; }
-  [[nodiscard]] const std::vector<const Klass*>& classes() const { return classes_; }
-  [[nodiscard]] bool is_own(const std::string& name) const { return names_.contains(name); }
+  analysis::CallGraph& graph() { return code_; }
+  const std::vector<const Klass*>& classes() { return code_.classes(); }
+  [[nodiscard]] bool is_own(const std::string& name) const { return code_.is_own(name); }
   [[nodiscard]] const std::deque<OwnMethod>& methods() const { return methods_; }
   /// Returns null for a method without code or outside the own classes.
   [[nodiscard]] const OwnMethod* method(const classfile::Method* method) const;
   /// Returns the own subtypes of a class, itself included.
-  const std::vector<const Klass*>& subtypes(const std::string& name) { return subtypes_[name]; }
+  const std::vector<const Klass*>& subtypes(const std::string& name) {
+    return code_.subtypes(name);
+  }
   /// Code outside its file can name the class or a subclass.
-  bool is_nameable(const Klass& k);
+  bool is_nameable(const Klass& k) { return code_.is_nameable(k); }
 
   /// Returns the own field that the instruction reads or writes.
   std::optional<FieldPlace> field(const At& at);
@@ -106,18 +118,14 @@ class OwnCode {
       const std::vector<const OwnMethod*>& from) const;
 
  private:
-  void add_classes(const std::vector<std::string>& seeds);
-  void add_class(const Klass& k);
-  void add_lambda(const At& at);
+  std::vector<std::string> classes_from(const std::vector<std::string>& seeds);
   void add_edges(const At& at);
   void find_roles(const std::string& entry);
   void find_overridden(OwnMethod& m);
 
   Budget budget_;
   Hierarchy hierarchy_;
-  std::vector<const Klass*> classes_{};
-  std::set<std::string> names_{};
-  std::map<std::string, std::vector<const Klass*>> subtypes_{};
+  analysis::CallGraph code_;
   std::deque<OwnMethod> methods_{};
   std::map<const classfile::Method*, const OwnMethod*> by_method_{};
   std::map<const classfile::Field*, std::vector<At>> stores_{}, loads_{};

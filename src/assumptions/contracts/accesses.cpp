@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "accesses.hpp"
 
-#include "code/library.hpp"
-
 namespace heapsum::assumptions {
 
 namespace {

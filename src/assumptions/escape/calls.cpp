@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The constraints of calls. code/library.hpp says what a call into the JDK does.
+// The constraints of calls. analysis/jdk.hpp says what a call into the JDK does.
 #include <algorithm>
 
 #include "constraints.hpp"

@@ -7,8 +7,6 @@
 #include <tuple>
 #include <vector>
 
-#include "code/library.hpp"
-
 namespace heapsum::assumptions {
 
 namespace {
@@ -24,14 +22,6 @@ bool runs_or_wraps(const classfile::MethodRef& ref) {
          is_among(ref.name, "toArray forEachRemaining addAll putAll transform") ||
          owner.starts_with("java/util/function/") || owner.starts_with("java/util/Optional") ||
          is_in(owner, "java/util/", "Comparator Map$Entry Collections Arrays Objects");
-}
-
-/// A result of a type variable is an element, and so is the content of an array or an Optional.
-bool result_may_wrap(const classfile::MethodRef& ref) {
-  const std::string type = ref.type->returns ? name_of(*ref.type->returns) : "";
-  if (type == kObject) return ref.name == "clone";
-  return !type.empty() && !type.starts_with('[') && !is_value_class(type) &&
-         !type.starts_with("java/util/Optional") && !is_among(ref.name, "toList summaryStatistics");
 }
 
 /// Returns an empty string for the receiver.
@@ -78,15 +68,11 @@ class Confinement {
   /// Whoever runs a function object gives it to its methods.
   bool follow_receivers(const Site& site) {
     const Klass& k = code_.hierarchy().find(site.type);
-    if (site.at.op() != Opcode::new_ || k.super != kObject ||
-        !std::ranges::all_of(k.interfaces, [](const std::string& name) {
-          return name == "java/util/Comparator" || name.starts_with("java/util/function/");
-        }))
-      return false;
+    if (site.at.op() != Opcode::new_ || !is_function_class(k)) return false;
     for (const classfile::Method& declared : k.file->methods)
       if (const OwnMethod* m = code_.method(&declared); m != nullptr && !declared.flags.is_static())
         follow(m, parameter(0), Holds::itself);
-    return !k.interfaces.empty();
+    return true;
   }
 
   bool use(const At& at, std::size_t word, Holds holds) {
@@ -193,6 +179,13 @@ class Confinement {
 };
 
 }  // namespace
+
+bool is_function_class(const Klass& k) {
+  return k.super == kObject && !k.interfaces.empty() &&
+         std::ranges::all_of(k.interfaces, [](const std::string& name) {
+           return is_in(name, "java/util/", "Comparator function/*");
+         });
+}
 
 bool is_confined(OwnCode& code, const Site& site) { return Confinement(code).of(site); }
 

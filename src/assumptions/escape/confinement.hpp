@@ -9,6 +9,9 @@
 
 namespace heapsum::assumptions {
 
+/// The class only implements Comparator or interfaces of java.util.function.
+bool is_function_class(const Klass& k);
+
 /// Takes the site of a lambda or of an object of an own class.
 bool is_confined(OwnCode& code, const Site& site);
 

@@ -3,7 +3,6 @@
 // The graph has one node for each field, whatever its object, and one for each definition, whatever the caller.
 #pragma once
 
-#include "code/library.hpp"
 #include "points_to.hpp"
 
 namespace heapsum::assumptions {

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "code/library.hpp"
 #include "code/woven.hpp"
 
 namespace heapsum::assumptions {

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <string_view>
 
-#include "code/library.hpp"
 #include "step.hpp"
 
 namespace heapsum::assumptions::held {
@@ -13,42 +12,6 @@ using classfile::MethodRef;
 
 bool is_of(const MethodRef& ref, std::string_view package, std::string_view classes) {
   return is_in(ref.owner.name, package, classes);
-}
-
-constexpr std::string_view kValueClasses =
-    "String Integer Long Short Byte Character Boolean Float Double";
-constexpr std::string_view kCollections =
-    "ArrayList LinkedList Vector Stack HashMap LinkedHashMap TreeMap HashSet LinkedHashSet TreeSet "
-    "ArrayDeque";
-// Methods of collections that put no null there, and give nothing away by which others could.
-constexpr std::string_view kAddNothing =
-    "size isEmpty empty get getOrDefault getFirst getLast first last firstKey lastKey floorKey "
-    "ceilingKey lowerKey higherKey floor ceiling lower higher "
-    "contains containsKey containsValue indexOf lastIndexOf remove removeFirst removeLast removeIf "
-    "clear peek peekFirst peekLast poll pollFirst pollLast pop element "
-    "iterator keySet values stream forEach sort toArray toString hashCode";
-constexpr std::string_view kAddLast = "add addFirst addLast offer offerFirst offerLast push set";
-constexpr std::string_view kAddKey = "merge compute computeIfAbsent computeIfPresent";
-constexpr std::string_view kAddBoth = "put putIfAbsent";
-
-bool takes_no_object(const classfile::MethodDescriptor& type) {
-  return std::ranges::all_of(type.parameters, [](const classfile::FieldType& p) {
-    return p.kind != classfile::TypeKind::reference || p.class_name == kString;
-  });
-}
-
-/// It runs no code of the program, and keeps nothing that it is given.
-bool is_harmless(const MethodRef& ref, bool is_on_own_object) {
-  if (is_of(ref, "java/lang/", "System Class"))
-    return is_among(ref.name, "arraycopy desiredAssertionStatus");
-  if (!takes_no_object(*ref.type)) return false;
-  if (ref.name != "<init>")
-    return is_of(ref, "java/lang/", kValueClasses) || is_of(ref, "java/lang/", "Math") ||
-           is_of(ref, "java/util/", "Arrays");
-  if (is_of(ref, "java/lang/", "Object Record Enum Number StringBuilder") ||
-      is_of(ref, "java/util/", kCollections) || ref.owner.name.starts_with("java/util/Abstract"))
-    return true;
-  return !is_on_own_object && is_of(ref, "java/util/", "PriorityQueue Random");
 }
 
 /// It answers an element, or throws.
@@ -63,14 +26,18 @@ void Step::other_call(const MethodRef& ref, Opcode op, const Words& given) {
   if (const auto result = function(ref, given)) return s_.push(*result);
   if (op != Opcode::invokestatic && on_collection(ref, given)) return;
   const bool makes = ref.name == "<init>", is_own = makes && s_.is_hidden(given[0]);
-  const bool is_known = is_harmless(ref, is_own);
+  // The constructor of Random calls setSeed, which a subclass may override.
+  const bool is_known =
+      is_self_contained(ref) ||
+      (makes && !is_own && is_of(ref, "java/util/", "Random") && takes_only_text(*ref.type));
   if (!is_known) {
     for (const Id id : given) s_.escape(id);
     other_code();
   } else if (!makes || !ref.type->parameters.empty()) {
     may_throw();
   }
-  if (is_known && makes && !is_own && is_of(ref, "java/util/", kCollections))
+  if (is_known && makes && !is_own && is_listed(ref.owner.name, JdkClass::collection) &&
+      !is_of(ref, "java/util/", "PriorityQueue"))
     s_.owned[given[0]] = {};
   if (!ref.type->returns) return;
   s_.push(*ref.type->returns);
@@ -106,17 +73,19 @@ bool Step::on_collection(const MethodRef& ref, const Words& given) {
     return false;
   const Owned owned = at->second;
   const auto is = [&](std::string_view names) { return is_among(ref.name, names); };
+  const auto does = [&](JdkMethod column) { return is_listed(ref.name, column); };
   const bool gives_entries = is(owned.is_of_entries ? "iterator next" : "entrySet");
   const bool adds =
-      !owned.is_of_entries && given.size() > 1 && (is(kAddLast) || is(kAddKey) || is(kAddBoth));
+      !owned.is_of_entries && given.size() > 1 &&
+      (does(JdkMethod::adds_last) || does(JdkMethod::adds_key) || does(JdkMethod::adds_both));
   if (!gives_entries && !adds &&
-      !is(owned.is_of_entries ? "hasNext remove getKey getValue" : kAddNothing))
+      !(owned.is_of_entries ? is("hasNext remove getKey getValue") : does(JdkMethod::adds_no_null)))
     return false;
   const auto add = [&](Id id, unsigned part) {
     if (s_.values.range(id).low < 0) nest_.may_hold_null(owned.by, part);
   };
-  if (adds) add(is(kAddLast) ? given.back() : given[1], kElements);
-  if (is(kAddBoth)) add(given.back(), kMapValues);
+  if (adds) add(does(JdkMethod::adds_last) ? given.back() : given[1], kElements);
+  if (does(JdkMethod::adds_both)) add(given.back(), kMapValues);
   for (std::size_t i = 1; i < given.size(); ++i) s_.escape(given[i]);
   other_code();
   if (!ref.type->returns) return true;
@@ -134,7 +103,7 @@ void Step::call_site(const classfile::InvokeDynamic& site) {
   const bool is_lambda = by != nullptr && is_of(*by, "java/lang/invoke/", "LambdaMetafactory");
   const bool is_text = by != nullptr && is_of(*by, "java/lang/invoke/", "StringConcatFactory");
   for (const Id id : s_.pop(site.type->parameter_slots())) s_.escape(id);
-  if (!is_lambda && !(is_text && takes_no_object(*site.type))) other_code();
+  if (!is_lambda && !(is_text && takes_only_text(*site.type))) other_code();
   if (!site.type->returns) return;
   s_.push(*site.type->returns);
   if ((is_lambda || is_text) && site.type->returns->is_reference())

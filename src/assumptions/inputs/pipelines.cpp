@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "code/library.hpp"
+#include <heapsum/analysis/effects.hpp>
 
 namespace heapsum::assumptions {
 
@@ -14,7 +14,7 @@ namespace {
 using classfile::Opcode;
 
 // Beyond these, a stream may have any element, and a predicate is not used.
-constexpr unsigned kMostStages = 64, kDeepestGetter = 2;
+constexpr unsigned kMostStages = 64, kMostGetters = 16;
 
 std::optional<At> only_source(const At& at, std::size_t word) {
   const std::set<Def>& defs = at.operands()[word].defs;
@@ -141,28 +141,35 @@ class Pipelines {
     const bool fits = body != nullptr && body != &function_ && test.call == Opcode::invokestatic &&
                       body->place.owner == function_.place.owner &&
                       test.target->descriptor == wanted;
-    return fits && is_repeatable(*body, heap, 0) ? body : nullptr;
+    return fits && is_repeatable(*body, heap) ? body : nullptr;
   }
 
   /// The method has no loop, changes nothing, and reads nothing that may have changed.
-  bool is_repeatable(const OwnMethod& m, Heap heap, unsigned depth) {
-    for (At at{&m, 0}; at.index < m.code().size(); ++at.index)
-      if (m.flow.is_in_loop(at.index) || !is_repeatable(at, heap, depth)) return false;
-    return true;
-  }
-
-  bool is_repeatable(const At& at, Heap heap, unsigned depth) {
-    const Opcode op = at.op();
-    if (op == Opcode::getfield || is_within(op, Opcode::iaload, Opcode::saload))
-      return heap == Heap::same;
-    if (!is_call(op))
-      return !is_within(op, Opcode::iastore, Opcode::sastore) &&
-             !is_within(op, Opcode::getstatic, Opcode::new_);
-    if (is_pooled_class(at.called().owner.name))
-      return is_among(at.called().name, "isEmpty length") || at.called().name.ends_with("Value");
-    const OwnMethod* getter = only_callee(code_.callees(at));
-    return getter != nullptr && op == Opcode::invokevirtual && depth < kDeepestGetter &&
-           is_repeatable(*getter, heap, depth + 1);
+  bool is_repeatable(const OwnMethod& m, Heap heap) {
+    analysis::CallGraph& graph = code_.graph();
+    const auto has_loop = [&](const MethodPlace& one) {
+      const OwnMethod* own = code_.method(one.method);
+      return own == nullptr || own->is_recursive ||
+             std::ranges::any_of(analysis::points_of(one), [&](const analysis::Point& at) {
+               return own->flow.is_in_loop(at.index);
+             });
+    };
+    const auto is_getter = [](const auto& call) {
+      return is_pooled_class(call.second->owner.name) &&
+             is_among(call.second->name, "isEmpty length *Value");
+    };
+    return graph.reached({m.place}, {.most = kMostGetters})
+        .surely_not([&](const std::vector<MethodPlace>& methods) {
+          const analysis::Effects all = own_effects(graph, methods);
+          return all.stores() || !all.allocated.empty() || all.creates_function ||
+                 all.has_other_call_site ||
+                 (heap == Heap::changed && !(all.reads.empty() && all.element_reads.empty())) ||
+                 std::ranges::any_of(
+                     all.reads,
+                     [](const auto& read) { return read.place.field->flags.is_static(); }) ||
+                 !std::ranges::all_of(all.foreign_calls, is_getter) ||
+                 std::ranges::any_of(methods, has_loop);
+        });
   }
 
   OwnCode& code_;

@@ -38,35 +38,6 @@ const MethodRef* bootstrap_of(const ClassFile& file, const InvokeDynamic& site) 
   return std::get_if<MethodRef>(&file.pool[handle.reference]);
 }
 
-const MethodRef* method_named_by(const ClassFile& file, const Instruction& i) {
-  if (is_call(i.opcode)) return &called(file, i);
-  if (i.opcode != Opcode::invokedynamic) return nullptr;
-  const auto& site = constant_of<InvokeDynamic>(file, i);
-  for (const PoolIndex argument : file.bootstrap_methods[site.bootstrap_method].arguments)
-    if (const auto* handle = std::get_if<MethodHandle>(&file.pool[argument]))
-      return std::get_if<MethodRef>(&file.pool[handle->reference]);
-  return nullptr;
-}
-
-/// A condition lies between the test of the flag and the allocation of the error.
-bool has_assertion_with_effects(const ClassFile& file, const Code& code) {
-  bool is_in_condition = false;
-  for (const Instruction& i : code.instructions) {
-    if (i.opcode == Opcode::getstatic && field_of(file, i).name == kAssertionsOff)
-      is_in_condition = true;
-    if (i.opcode == Opcode::new_ &&
-        constant_of<ClassConstant>(file, i).name == "java/lang/AssertionError")
-      is_in_condition = false;
-    const bool stores = is_within(i.opcode, Opcode::istore, Opcode::sastore) ||
-                        i.opcode == Opcode::iinc || i.opcode == Opcode::putfield ||
-                        i.opcode == Opcode::putstatic;
-    if (is_in_condition &&
-        (stores || is_within(i.opcode, Opcode::invokevirtual, Opcode::invokedynamic)))
-      return true;
-  }
-  return false;
-}
-
 StackEffect stack_effect(const ClassFile& file, const Instruction& i) {
   const Opcode op = family(i.opcode);
   if (const Effect* fixed = effect_of(op)) return {words_in(fixed->takes), words_in(fixed->puts)};

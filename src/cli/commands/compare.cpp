@@ -56,7 +56,7 @@ constexpr std::array kPictures{Picture{".svg", "</svg>", report::PlotFormat::svg
                                Picture{".pdf", "%%EOF", report::PlotFormat::pdf}};
 
 /// False, with the complaint printed, where there is no picture.
-bool plot(const Comparison& c, const std::string& file) {
+bool plot(report::Comparisons c, const std::string& file) {
   std::ostringstream script;
   const auto* kind = std::ranges::find_if(
       kPictures, [&](const Picture& one) { return has_extension(file, one.extension); });
@@ -89,7 +89,7 @@ std::string obstacle(const options::Compare& options) {
   if (!compare::has_gnuplot())
     return "heapsum: error: --plot needs gnuplot, which is not installed\n  hint: on Debian, apt "
            "install gnuplot-nox\n";
-  const auto picture = open_output(options.plot, {options.what.program});
+  const auto picture = open_output(options.plot, files_compared(options));
   return picture ? "" : picture.error();
 }
 
@@ -134,11 +134,14 @@ int run_compare(const options::Compare& options, cluster::Job* job) {
   how.how.shares_choices = true;
   how.progress = [&](const std::string& row) { return progress_of(options.progress, row); };
   const std::vector<Comparison> all = compare::measured(targets, how, job);
-  for (const auto& to : opened.value())
-    if (!options.quiet || !is_printed_text(to))
-      write(all, targets.front(), to.kind, to.out->stream());
+  for (const auto& to : opened.value()) {
+    if (options.quiet && is_printed_text(to)) continue;
+    write(all, targets.front(), to.kind, to.out->stream());
+    if (options.stats && to.kind == options::TableFormat::text)
+      report::write_stages(all, to.out->stream());
+  }
   if (!finish_all(opened.value())) return kUsage;
-  if (!options.plot.empty() && !plot(all.front(), options.plot)) return kUsage;
+  if (!options.plot.empty() && !plot(all, options.plot)) return kUsage;
   return exit_code(all);
 }
 

@@ -2,6 +2,8 @@
 // heapsum diff: two policies on one program, step by step.
 #include "diff.hpp"
 
+#include <sstream>
+
 #include <fmt/format.h>
 
 #include <heapsum/apps/diff/diff.hpp>
@@ -34,6 +36,14 @@ int report_diff(const auto& findings, const options::Diff& options,
   return report::is_related(findings.verdict) ? kDone : kInconclusive;
 }
 
+/// The queries prove nothing unless the run has written them all, so the file says how it ended.
+bool finish_certificate(const report::DiffFindings& findings, Output& file) {
+  std::stringstream text;
+  write_text(findings, text);
+  for (std::string line; std::getline(text, line);) file.stream() << "; " << line << '\n';
+  return file.finish();
+}
+
 int diff_program(const options::Diff& options, diff::Settings how, RunBudget& budget) {
   const auto target = task::read_for(options.what, how.how);
   if (!target) return complain(target.error(), kBadInput);
@@ -41,12 +51,25 @@ int diff_program(const options::Diff& options, diff::Settings how, RunBudget& bu
     return complain(bounds.error(), kUsage);
   const auto opened = open_reports(options, {options.what.program});
   if (!opened) return complain(opened.error(), kUsage);
+  OutputPtr certificate;
+  if (!options.certificate.empty()) {
+    auto file = open_output(options.certificate, {options.what.program});
+    if (!file) return complain(file.error(), kUsage);
+    certificate = std::move(file).value();
+    how.certificate = &certificate->stream();
+  }
   Progress progress(options.progress, task::Clock::now(), "");
-  if (progress.is_on()) how.on_progress = [&](std::uint64_t pairs) { progress.show_pairs(pairs); };
+  if (progress.is_on())
+    how.on_progress = [&](std::uint64_t done) {
+      how.certifies ? progress.show_state(fmt::format("{} paths checked", done))
+                    : progress.show_pairs(done);
+    };
   const report::DiffFindings findings = diff::compared(target.value(), how);
   budget.end_watch();
   progress.erase();
-  return report_diff(findings, options, opened.value());
+  const bool is_written = !certificate || finish_certificate(findings, *certificate);
+  const int code = report_diff(findings, options, opened.value());
+  return is_written || code == kFound ? code : kUsage;
 }
 
 /// A failure is printed, and changes no exit code: the reports have the program too.

@@ -15,6 +15,7 @@
 #include <heapsum/programs/target.hpp>
 #include <heapsum/report/page.hpp>
 #include <heapsum/report/writers.hpp>
+#include <heapsum/task/advice.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/exploration.hpp>
 #include <heapsum/task/linking.hpp>
@@ -219,7 +220,8 @@ int explore(const task::Task& task, const options::Run& options,
     return complain(failures, kUsage);
   sink.end(tail);
   if (!finish_all(reports)) return kUsage;
-  fmt::print(stderr, "{}", task::advice_on_depth(task, tail));
+  fmt::print(stderr, "{}{}", task::advice_on_depth(task, tail),
+             task::advice_on_invariant(task, tail));
   return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
 }
 

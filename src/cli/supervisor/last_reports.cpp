@@ -24,6 +24,7 @@ std::vector<std::string> files_written_by(const options::Command& command) {
   std::visit(
       [&](const auto& o) {
         if constexpr (requires { o.output; }) all.push_back(o.output);
+        if constexpr (requires { o.certificate; }) all.push_back(o.certificate);
         if constexpr (requires { o.plot; }) all.push_back(o.plot);
         if constexpr (requires { o.labels; }) all.push_back(o.labels.new_baseline);
         if constexpr (requires { o.reports; })

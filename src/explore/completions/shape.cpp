@@ -10,20 +10,6 @@ using semantics::ClassId;
 using semantics::Config;
 using semantics::Location;
 
-namespace {
-
-Holder holder_of(Location l) {
-  return l.is_null() ? kParameterHolder : static_cast<Holder>(l.index() + 1);
-}
-
-Decision decision_at(const auto& unknown, Decision::Kind kind) {
-  return {.kind = kind,
-          .holder = holder_of(unknown.holder),
-          .slot = unknown.holder.is_null() ? unknown.parameter.value : unknown.field.value};
-}
-
-}  // namespace
-
 Decisions decisions_since(const Config& c, const semantics::Machine& machine, Decided since) {
   using enum Decision::Kind;
   Decisions found;

@@ -27,6 +27,16 @@ struct Decision {
   semantics::ClassId of{};  // of the object
 };
 
+inline Holder holder_of(semantics::Location l) {
+  return l.is_null() ? kParameterHolder : static_cast<Holder>(l.index() + 1);
+}
+
+Decision decision_at(const auto& unknown, Decision::Kind kind) {
+  return {.kind = kind,
+          .holder = holder_of(unknown.holder),
+          .slot = unknown.holder.is_null() ? unknown.parameter.value : unknown.field.value};
+}
+
 /// The lengths of a state's lists at some time.
 struct Decided {
   std::size_t references = 0, objects = 0;

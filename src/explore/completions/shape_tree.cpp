@@ -2,6 +2,7 @@
 #include "completions/shape_tree.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include <heapsum/semantics/unbound.hpp>
@@ -17,6 +18,7 @@ namespace {
 
 constexpr std::size_t kMostNodes = 2'000'000;  // 80 MB
 constexpr std::size_t kMostStates = 8192;      // the others are computed again
+constexpr std::size_t kMostStoredCases = 16384;
 constexpr std::uint64_t kStepsOfExpansion = 20'000;
 
 bool is_rejected(const Config& c) {
@@ -64,29 +66,70 @@ std::vector<Config> ShapeTree::successors(Config c) {
   return all;
 }
 
-/// Replays the node's path if its state was dropped. Returns nothing if a solver fails on the way.
-std::optional<Config> ShapeTree::take_state(NodeId id) {
-  if (auto stored = states_.extract(id)) return std::move(stored.mapped());
-  std::optional<Config> c;
-  for (const NodeId above : path_to(id)) {
-    if (nodes_[above].successor == kSameState) continue;
-    std::vector<Config> all = c ? successors(*std::move(c)) : semantics::start_on_demand(machine_);
-    if (std::ranges::any_of(all, is_in_doubt)) return std::nullopt;
-    c = std::move(all[nodes_[above].successor]);
+/// Replays from the nearest ancestor that has a state, if the node's own was dropped. Returns nothing if a solver fails on the way.
+std::optional<Config> ShapeTree::state_of(NodeId id) {
+  std::vector<NodeId> ancestors;
+  for (NodeId at = id; at != kRoot && !states_.contains(at);) {
+    at = nodes_[at].parent;
+    if (at == kRoot || nodes_[at].successor != kSameState) ancestors.push_back(at);
   }
-  return c;
+  for (const NodeId ancestor : std::views::reverse(ancestors))
+    if (!restore_children(ancestor)) return std::nullopt;
+  return states_.at(id);
+}
+
+/// The siblings of a node are likely to be needed next.
+bool ShapeTree::restore_children(NodeId parent) {
+  if (states_.size() > kMostStates) keep_only_ancestors(parent);
+  std::vector<Config> all =
+      parent == kRoot ? semantics::start_on_demand(machine_) : successors(states_.at(parent));
+  if (std::ranges::any_of(all, is_in_doubt)) return false;
+  for (NodeId child = nodes_[parent].child; child != kNoNode; child = nodes_[child].sibling) {
+    NodeId last = child;
+    while (last != kNoNode && nodes_[last].successor == kSameState) last = nodes_[last].child;
+    if (last != kNoNode) states_.try_emplace(last, std::move(all[nodes_[last].successor]));
+  }
+  return true;
+}
+
+/// Keeps the states of the node and of its nearest ancestors, to which a walk returns.
+void ShapeTree::keep_only_ancestors(NodeId id) {
+  std::unordered_map<NodeId, Config> kept;
+  for (; id != kRoot && kept.size() < kMostStates / 2; id = nodes_[id].parent)
+    kept.insert(states_.extract(id));
+  states_ = std::move(kept);
+}
+
+/// A reference that is known not to be null is about to be resolved, so the followers wait for that.
+bool ShapeTree::is_refuted_ahead(NodeId id) {
+  if (nodes_[id].decision.kind == Decision::Kind::not_null) return false;
+  const LookAhead::Cases* earlier = nullptr;
+  for (NodeId at = id; at != kRoot && earlier == nullptr && !cases_.empty(); at = nodes_[at].parent)
+    if (const auto stored = cases_.find(at); stored != cases_.end()) earlier = &stored->second;
+  std::optional<LookAhead::Cases> now = ahead_.advanced(earlier, states_.at(id));
+  if (!now || now->all.empty()) return now.has_value();
+  if (case_count_ > kMostStoredCases) {
+    auto old = std::exchange(cases_, {});
+    case_count_ = 0;
+    for (const NodeId ancestor : path_to(id))
+      if (auto stored = old.extract(ancestor); stored && case_count_ < kMostStoredCases / 2)
+        case_count_ += cases_.insert(std::move(stored)).position->second.all.size();
+  }
+  case_count_ += cases_.emplace(id, *std::move(now)).first->second.all.size();
+  return false;
 }
 
 bool ShapeTree::expand(NodeId id) {
   if (nodes_.size() - free_.size() > kMostNodes) return false;
-  std::optional<Config> c = take_state(id);
+  std::optional<Config> c = state_of(id);
   nodes_[id].kind = Node::Kind::unsure;
   if (!c) return false;
   const Decided since{c->inputs.references.size(), c->heap.input_count(), c->path.size()};
   std::vector<Config> all = successors(*std::move(c));
   if (std::ranges::any_of(all, is_in_doubt)) return false;
   nodes_[id].kind = Node::Kind::inner;
-  if (states_.size() > kMostStates) states_.clear();
+  if (all.size() > 1 && is_refuted_ahead(id)) return ++candidates_, true;
+  if (states_.size() > kMostStates) keep_only_ancestors(id);
   add_children(id, std::move(all), since);
   return true;
 }
@@ -147,6 +190,8 @@ void ShapeTree::remove(NodeId id) {
   NodeId* link = &parent.child;
   while (*link != id) link = &nodes_[*link].sibling;
   *link = gone.sibling;
+  states_.erase(id);
+  if (const auto stored = cases_.extract(id)) case_count_ -= stored.mapped().all.size();
   free_.push_back(id);
 }
 

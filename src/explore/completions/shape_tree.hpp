@@ -12,6 +12,7 @@
 
 #include <heapsum/explore/engine.hpp>
 
+#include "completions/look_ahead.hpp"
 #include "completions/shape.hpp"
 
 namespace heapsum::explore {
@@ -33,12 +34,15 @@ class ShapeTree {
   /// Returns true if the invariant has branched on numbers.
   [[nodiscard]] bool has_conditions() const { return has_conditions_; }
   /// One unit costs about as much as a candidate.
-  [[nodiscard]] std::uint64_t work() const { return expansions_ + visits_ / kVisitsOfUnit; }
+  [[nodiscard]] std::uint64_t work() const {
+    return expansions_ + visits_ / kVisitsOfUnit + ahead_.steps() / kStepsAheadOfUnit;
+  }
 
  private:
   static constexpr NodeId kRoot = 0, kNoNode = ~NodeId{0};
   static constexpr std::uint32_t kSameState = ~std::uint32_t{0};
-  static constexpr std::uint64_t kVisitsOfUnit = 512, kVisitsOfScopeTest = 32;
+  static constexpr std::uint64_t kVisitsOfUnit = 512, kVisitsOfScopeTest = 32,
+                                 kStepsAheadOfUnit = 2048;
 
   struct Node {
     /// open: the invariant has not run on from here. abrupt: it ended without a verdict. unsure: a solver gave no answer.
@@ -57,7 +61,10 @@ class ShapeTree {
 
   [[nodiscard]] std::vector<NodeId> path_to(NodeId id) const;
   std::vector<semantics::Config> successors(semantics::Config c);
-  std::optional<semantics::Config> take_state(NodeId id);
+  std::optional<semantics::Config> state_of(NodeId id);
+  bool restore_children(NodeId parent);
+  void keep_only_ancestors(NodeId id);
+  bool is_refuted_ahead(NodeId id);
   bool expand(NodeId id);
   void add_children(NodeId parent, std::vector<semantics::Config> states, Decided since);
   NodeId add_node(NodeId parent, const Decision& decision);
@@ -67,9 +74,12 @@ class ShapeTree {
   semantics::Machine& machine_;
   const Budget& budget_;
   ReadFields& read_;
+  LookAhead ahead_{machine_};
   std::vector<Node> nodes_{1};
   std::vector<NodeId> free_{};
-  std::unordered_map<NodeId, semantics::Config> states_{};  // of some open nodes
+  std::unordered_map<NodeId, semantics::Config> states_{};  // of some open and inner nodes
+  std::unordered_map<NodeId, LookAhead::Cases> cases_{};    // of some inner nodes
+  std::size_t case_count_ = 0;
   std::unordered_map<NodeId, AbruptEnd> abrupt_{};
   std::uint64_t candidates_ = 0, expansions_ = 0, visits_ = 0;
   bool has_conditions_ = false;

@@ -7,12 +7,13 @@ import java.util.TreeSet;
 /** The methods and branches that a run takes in one class and its nested classes. calls/branches.hpp explains their names. */
 public final class Branches {
   private static final int IFEQ = 153, IF_ICMPEQ = 159, IF_ACMPEQ = 165, IFNULL = 198;
-  private static final Set<String> TAKEN = new HashSet<>(), WRITTEN = new HashSet<>();
+  private static final Set<String> TAKEN = new HashSet<>(), WRITTEN = new HashSet<>(), LINKED = new HashSet<>();
   private static final Map<String, Map<Integer, String>> CASES = new HashMap<>();  // by the default of their switch
   private static Thread runner;
+  private static boolean isNoting;
   /** The internal name of the class, or null. */
   static String measured;
-  /** Where a run would take this branch of a jump, it takes the other; a write of this name is dropped. Null if there is none. */
+  /** Where a run would take this branch of a jump, it takes the other; a write of this name is dropped, or with an "r" stores null. */
   static String negated;
 
   static boolean isMeasured(String className) {
@@ -21,8 +22,12 @@ public final class Branches {
 
   /** A class that has no room for the calls runs without them. */
   static byte[] marked(String className, byte[] code) {
+    return marked(className, code, false);
+  }
+
+  static byte[] marked(String className, byte[] code, boolean isWatched) {
     try {
-      return isMeasured(className) ? Branching.marked(code) : code;
+      return isWatched || isMeasured(className) ? Branching.marked(code) : code;
     } catch (RuntimeException e) {
       return code;
     }
@@ -44,7 +49,16 @@ public final class Branches {
   static void begin() {
     TAKEN.clear();
     WRITTEN.clear();
+    LINKED.clear();
     runner = Thread.currentThread();
+    isNoting = true;
+  }
+
+  /** The next run has this fault, and is faster because it notes no names. */
+  static void beginWithFault(String fault) {
+    runner = Thread.currentThread();
+    isNoting = false;
+    negated = fault;
   }
 
   /** Measures this thread from now on, or none if it is null. Returns the previous one. */
@@ -67,9 +81,21 @@ public final class Branches {
     return all;
   }
 
+  /** Returns all names since begin(). A write of an object is also there with an "r", for its redirection. */
+  static Set<String> met() {
+    Set<String> all = new HashSet<>(TAKEN);
+    all.addAll(WRITTEN);
+    for (String write : LINKED) all.add(write + "r");
+    return all;
+  }
+
+  static boolean hasMet(String name) {
+    return TAKEN.contains(name) || WRITTEN.contains(name) || name.endsWith("r") && LINKED.contains(name.substring(0, name.length() - 1));
+  }
+
   /** A write is watched unless it is in a constructor, where the field cannot always be read. */
   static boolean isWatched(String owner, String method) {
-    return isMeasured(owner) && !method.contains(".<init>(");
+    return !owner.startsWith("java/") && !method.contains(".<init>(");
   }
 
   /** Returns the descriptor of the method `written` for a field of this type. */
@@ -80,7 +106,7 @@ public final class Branches {
 
   private static boolean isDropped(boolean changes, String write) {
     if (!changes || Thread.currentThread() != runner) return false;
-    WRITTEN.add(write);
+    if (isNoting) WRITTEN.add(write);
     return write.equals(negated);
   }
 
@@ -102,11 +128,15 @@ public final class Branches {
   }
 
   public static Object written(Object value, Object old, String write) {
+    if (value != null && old != null && Thread.currentThread() == runner) {
+      if (isNoting) LINKED.add(write);
+      if (negated != null && negated.length() == write.length() + 1 && negated.endsWith("r") && negated.startsWith(write)) return null;
+    }
     return isDropped(value != old, write) ? old : value;
   }
 
   public static void takes(String branch) {
-    if (Thread.currentThread() == runner) TAKEN.add(branch);
+    if (isNoting && Thread.currentThread() == runner) TAKEN.add(branch);
   }
 
   /** Decides a jump in its place. The relations are numbered as the opcodes from ifeq on. */
@@ -121,7 +151,7 @@ public final class Branches {
     };
     if (Thread.currentThread() != runner) return holds;
     String branch = holds ? jump : fall;
-    TAKEN.add(branch);
+    if (isNoting) TAKEN.add(branch);
     return holds != branch.equals(negated);
   }
 

@@ -28,6 +28,7 @@ import java.util.Map;
  */
 final class Replay {
   private static final int STACK = 64 << 20;
+  private static final int SHALLOW_STACK = 2 << 20;
   private static final int FRAMES = 64;
 
   private final ClassLoader loader;
@@ -151,7 +152,7 @@ final class Replay {
       } catch (Throwable e) {
         said[0] = "cannot " + e;
       }
-    }, "replay", STACK);
+    }, "replay", has(lines, "shallow") ? SHALLOW_STACK : STACK);
     thread.setDaemon(true);
     thread.start();
     thread.join(Long.parseLong(last[5]));
@@ -188,8 +189,7 @@ final class Replay {
         m.object = shared(m.object);
       }
     for (Made m : made.values()) fillAfterParts(m);
-    if (has(lines, "built"))
-      for (Made m : made.values()) keys.place(m.object);
+    if (has(lines, "built")) placeKeys();
     for (String[] field : statics) set(null, field);
     for (String[] line : lines)
       if (line[0].equals("unknown")) answer(line);
@@ -206,6 +206,16 @@ final class Replay {
       return taken + " " + end;
     }
     return state == null ? end : "state:" + state.after(result, exception) + " " + end;
+  }
+
+  /** Hashing a key that contains its own table overflows the stack, which would take long with a deep one. */
+  private void placeKeys() throws Throwable {
+    Throwable[] failure = new Throwable[1];
+    Thread thread = new Thread(null, () -> made.values().forEach(m -> keys.place(m.object)), "keys", SHALLOW_STACK);
+    thread.setUncaughtExceptionHandler((unused, thrown) -> failure[0] = thrown);
+    thread.start();
+    thread.join();
+    if (failure[0] != null) throw failure[0];
   }
 
   /** An array or map in a field of the JDK is part of the object that holds it. */

@@ -150,12 +150,10 @@ std::vector<syntax::MethodId> Resumption::reached_from(syntax::MethodId start) {
 /// Returns the code that forgets what a statement may change, by the label of its handler. In a store, only the class's own
 /// fields can be guarded before they are read.
 std::map<std::string, std::string> Resumption::forgetting(const Initialiser& initialiser) {
-  const std::span code(initialiser.method.code->instructions);
+  InitialiserEffects effects(world_.hierarchy, {initialiser.of, &initialiser.method});
   std::map<std::string, std::string> all;
   for (const Statement& statement : initialiser.statements)
-    for (const FieldPlace& field :
-         changed_by(world_.hierarchy, *initialiser.of,
-                    code.subspan(statement.first, statement.end - statement.first)))
+    for (const FieldPlace& field : effects.changed_by(statement.first, statement.end))
       if (!world_.part.is_stored_ || field.owner == initialiser.of)
         all[label(statement.handler)] += forgotten(field);
   return all;

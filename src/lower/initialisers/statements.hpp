@@ -3,10 +3,13 @@
 #pragma once
 
 #include <cstddef>
-#include <span>
+#include <optional>
+#include <set>
 #include <vector>
 
 #include "java/java.hpp"
+
+#include <heapsum/analysis/calls.hpp>
 
 namespace heapsum::lower {
 
@@ -14,9 +17,18 @@ namespace heapsum::lower {
 /// instruction. No operand, live local variable, jump or handler crosses one. Empty: the code does not end in `return`.
 std::vector<std::size_t> statement_starts(const MethodPlace& initialiser);
 
-/// Returns the static fields that the instructions assign, directly or in the program's methods that they call, and the
-/// fields of the class `of` whose mutable objects they read.
-std::vector<FieldPlace> changed_by(Hierarchy& hierarchy, const Klass& of,
-                                   std::span<const classfile::Instruction> instructions);
+class InitialiserEffects {
+ public:
+  InitialiserEffects(Hierarchy& hierarchy, const MethodPlace& initialiser);
+
+  /// Returns the static fields that these instructions assign, directly or in the program's methods that they run, and the
+  /// fields of the initializer's class whose mutable objects they read.
+  std::vector<FieldPlace> changed_by(std::size_t first, std::size_t end);
+
+ private:
+  MethodPlace initialiser_;
+  std::optional<analysis::CallGraph> code_{};  // none for a class of the JDK
+  std::set<const classfile::Method*> may_run_{};
+};
 
 }  // namespace heapsum::lower

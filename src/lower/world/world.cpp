@@ -83,7 +83,7 @@ void World::note(const MethodPlace& place) {
     object_methods.note_catch();
   if (classfile::is_of_the_runtime(place.owner->name) || place.owner->is_made() || !m.code) return;
   reached_.insert(&m);
-  if (classfile::has_assertion_with_effects(*place.owner->file, *m.code))
+  if (assumed.depends_on_assertions(place.owner->name, m))
     remarks.trust(assumptions::Trust::assertions,
                   classfile::java_name(classfile::top_level(place.owner->name)));
   const unsigned pending =

@@ -77,7 +77,7 @@ void add_enumerate(CLI::App& app, Enumerate& into) {
   add_replay(app, into.trust, into.what, "tests");
   app.add_flag_callback(
       "-q,--quiet", [] {},
-      "Print only the summary; with the text format, the same as --structures none");
+      "Print only the totals; with the text format, the same as --structures none");
   add_progress(app, into.progress);
   app.final_callback([&app, &into] {
     if (into.count && into.format != InputFormat::text)

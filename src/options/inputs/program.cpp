@@ -59,7 +59,7 @@ void add_program(CLI::App& command, programs::Wanted& into) {
   add_source(command, into);
   add_text(command, "--entry", into.entry,
            "Start at method m of class C instead of the program's entry; m alone is enough if only "
-           "one class has it",
+           "one class has it. In Java, 'm(int, String)' chooses an overload",
            "C.m");
   command
       .add_option(

@@ -20,13 +20,13 @@ struct OptionList {
 constexpr auto kUsualOptions = std::to_array<OptionList>({
     {"run",
      "--entry --assume-method --mode --k --unwind --timeout --path --quiet --format --output"},
-    {"diff", "--entry --left --right --k --unwind --accept --sample --random --timeout --format"},
+    {"diff", "--entry --left --right --k --unwind --accept --certify --sample --random --format"},
     {"lower",
      "--entry --class-path --jdk --assume-method --unknown --implementation --elements "
      "--raw-library --list-unsupported --output"},
-    {"compare", "--entry --modes --k --unwind --scope --repeat --timeout --plot --format --output"},
+    {"compare", "--entry --modes --column --k --unwind --scope --repeat --timeout --plot --format"},
     {"check",
-     "--entry --class-path --assume-method --k --unwind --accept --fail-on --timeout "
+     "--entry --inputs --class-path --assume-method --k --accept --fail-on --timeout "
      "--report "
      "--verbose"},
     {"scan",
@@ -60,7 +60,7 @@ constexpr auto kTopics = std::to_array<OptionList>({
     {"Program and assumptions",
      "--entry --class --class-path --jdk --encoding --assume-method --invariant --find-invariants "
      "--region --no-symbolic-null --no-symbolic-alias --unknown --implementation --raw-library "
-     "--elements --heap --include --exclude --class-path-file"},
+     "--elements --inputs --heap --include --exclude --class-path-file"},
     {"Contracts", "--contracts --by-contract --modular --nullable-by-default --oracle"},
     {"Bounds and limits",
      "--k --unwind --scope --max-array-length --max-string-length --bounds --accept --timeout "

@@ -11,6 +11,7 @@
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/class_path.hpp>
 #include <heapsum/jml/weave.hpp>
+#include <heapsum/programs/duties.hpp>
 #include <heapsum/programs/target.hpp>
 #include <heapsum/programs/wanted.hpp>
 #include <heapsum/syntax/ast.hpp>
@@ -69,9 +70,6 @@ std::string impure_calls(const Contracted& source, classfile::ClassPath& classes
 
 /// Methods that are called pure and whose code may change something. A sentence for each.
 std::vector<std::string> unproved_purity(const Contracted& source, classfile::ClassPath& classes);
-
-/// What the assertions at the lines of clauses are about.
-void set_duties(syntax::Program& program, const std::vector<ClausePlace>& clauses);
 
 /// Of a clause as its text says: "ensures \\result > 0". A statement in a body is an assertion.
 syntax::Duty duty_of(std::string_view text);

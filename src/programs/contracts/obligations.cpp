@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/analysis/effects.hpp>
 #include <heapsum/classfile/descriptor.hpp>
 
 namespace heapsum::programs {
@@ -58,16 +59,14 @@ class ObligationAudit {
       : sources_(sources), classes_(classes) {}
 
   std::vector<jml::NotChecked> run(const std::vector<std::string>& own) {
-    std::vector<const ClassFile*> all;
-    for (const std::string& name : own)
-      if (const ClassFile* file = file_of(classes_, name)) all.push_back(file);
-    for (const ClassFile* file : all)
-      for (const classfile::Method& m : file->methods)
-        if (m.code) overriding(*file, m);
+    classfile::Hierarchy hierarchy(classes_, analysis::no_built_in);
+    analysis::CallGraph code(hierarchy, own);
+    for (const auto& [k, m] : code.methods()) overriding(*k->file, *m);
     for (const Contracted& source : sources_)
       for (const std::string& name : source.classes)
         if (std::ranges::count(source.woven.with_invariants, source.name_in(name)) > 0)
-          if (const ClassFile* file = file_of(classes_, name)) foreign_writes(*file, all);
+          if (const classfile::Klass& k = hierarchy.find(name); k.file != nullptr)
+            foreign_writes(code, k);
     return std::move(found_);
   }
 
@@ -139,40 +138,23 @@ class ObligationAudit {
                        m.name));
   }
 
-  using Methods = std::set<const classfile::Method*>;
+  using Fields = std::set<const classfile::Field*>;
 
-  /// The method of `in` that the instruction calls, or makes a lambda of.
-  static const classfile::Method* target_of(const ClassFile& from, const classfile::Instruction& i,
-                                            const ClassFile& in) {
-    const auto* ref = operand_of<classfile::MethodRef>(from, i);
-    if (const auto* site = operand_of<classfile::InvokeDynamic>(from, i))
-      for (const classfile::PoolIndex argument :
-           from.bootstrap_methods[site->bootstrap_method].arguments)
-        if (const auto* handle = std::get_if<classfile::MethodHandle>(&from.pool[argument]))
-          ref = std::get_if<classfile::MethodRef>(&from.pool[handle->reference]);
-    if (ref == nullptr || ref->owner.name != in.name) return nullptr;
-    const auto at = std::ranges::find_if(in.methods, [&](const classfile::Method& m) {
-      return m.name == ref->name && m.descriptor == ref->descriptor;
-    });
-    return at == in.methods.end() || !at->code ? nullptr : &*at;
-  }
-
-  /// The fields of the class that its written invariants read.
-  static std::set<std::string_view> constrained_fields(const ClassFile& of) {
-    std::vector<const classfile::Method*> reached;
-    for (const classfile::Method& m : of.methods)
+  /// Returns the fields of the class that its written invariants read. The other fields that they reach are the matter of
+  /// assumptions/contracts.
+  static Fields constrained_fields(analysis::CallGraph& code, const classfile::Klass& of) {
+    std::vector<classfile::MethodPlace> invariants;
+    for (const classfile::Method& m : of.file->methods)
       if (m.code && m.name.starts_with(jml::kInvariant) && !m.name.starts_with(jml::kNonNullField))
-        reached.push_back(&m);
-    std::set<std::string_view> fields;
-    for (std::size_t at = 0; at < reached.size(); ++at)
-      for (const classfile::Instruction& i : reached[at]->code->instructions) {
-        if (const auto* f = operand_of<classfile::FieldRef>(of, i);
-            f != nullptr && f->owner.name == of.name)
-          fields.insert(f->name);
-        if (const auto* m = target_of(of, i, of);
-            m != nullptr && std::ranges::count(reached, m) == 0)
-          reached.push_back(m);
-      }
+        invariants.push_back({&of, &m});
+    const auto is_inside = [&](const analysis::Target& target) { return target.to.owner == &of; };
+    Fields fields;
+    for (const auto& [at, read] :
+         own_effects(
+             code, code.reached(invariants, {.edges = analysis::kEvidentCalls, .admits = is_inside})
+                       .found)
+             .reads)
+      if (read.owner == &of) fields.insert(read.field);
     return fields;
   }
 
@@ -187,48 +169,37 @@ class ObligationAudit {
     });
   }
 
-  /// It stores into one of the fields, or calls a method that does so and asserts nothing.
-  static bool writes(const ClassFile& in, const classfile::Instruction& i, const ClassFile& of,
-                     const std::set<std::string_view>& fields, const Methods& writers) {
-    if (i.opcode != Opcode::putfield && i.opcode != Opcode::putstatic)
-      return writers.contains(target_of(in, i, of));
-    const auto* f = operand_of<classfile::FieldRef>(in, i);
-    return f->owner.name == of.name && fields.contains(f->name);
+  /// The instruction stores into one of the fields, or runs private methods or lambda bodies of the class that do. These assert
+  /// nothing. A lambda counts where it is created.
+  static bool writes(analysis::CallGraph& code, const analysis::Point& at,
+                     const classfile::Klass& of, const Fields& fields) {
+    const auto is_silent = [&](const analysis::Target& target) {
+      const classfile::Method& m = *target.to.method;
+      return target.to.owner == &of && target.edge != analysis::Edge::assumed &&
+             (m.flags.is_private() || m.flags.is_synthetic()) && !m.name.starts_with('<');
+    };
+    return !analysis::effects(code, {at}, {.admits = is_silent, .trusts_no_reflection = true})
+                .surely_not([&](const analysis::Effects& all) {
+                  return std::ranges::any_of(all.writes, [&](const auto& write) {
+                    return fields.contains(write.place.field);
+                  });
+                });
   }
 
-  /// The private methods and lambda bodies that write one of the fields.
-  static Methods silent_writers(const ClassFile& of, const std::set<std::string_view>& fields) {
-    Methods writers;
-    for (bool has_grown = true; has_grown;) {
-      const std::size_t known = writers.size();
-      for (const classfile::Method& m : of.methods)
-        if (m.code && (m.flags.is_private() || m.flags.is_synthetic()) &&
-            !m.name.starts_with('<') &&
-            std::ranges::any_of(m.code->instructions, [&](const classfile::Instruction& i) {
-              return writes(of, i, of, fields, writers);
-            }))
-          writers.insert(&m);
-      has_grown = writers.size() > known;
+  void foreign_writes(analysis::CallGraph& code, const classfile::Klass& of) {
+    const Fields fields = constrained_fields(code, of);
+    for (const classfile::MethodPlace& m : code.methods()) {
+      const ClassFile& in = *m.owner->file;
+      if (m.method->name.ends_with(jml::kContract)) continue;
+      const bool is_covered = code.hierarchy().is_below(m.owner->name, of.name) ||
+                              (is_held_to(*of.file, in, *m.method) && is_checked(in));
+      for (const analysis::Point& at : analysis::points_of(m))
+        if ((!is_covered || at.op() == Opcode::invokedynamic) && writes(code, at, of, fields))
+          note(in, *m.method, at.instruction().pc,
+               fmt::format("the invariant of {} after this {} writes a field that it reads",
+                           classfile::java_name(of.name),
+                           at.op() == Opcode::invokedynamic ? "lambda" : "code"));
     }
-    return writers;
-  }
-
-  void foreign_writes(const ClassFile& of, const std::vector<const ClassFile*>& all) {
-    const std::set<std::string_view> fields = constrained_fields(of);
-    const Methods writers = silent_writers(of, fields);
-    for (const ClassFile* in : all)
-      for (const classfile::Method& m : in->methods) {
-        if (!m.code || m.name.ends_with(jml::kContract)) continue;
-        const bool is_own = in == &of || std::ranges::count(with_supertypes(in->name), of.name) > 0;
-        const bool is_covered = is_own || (is_held_to(of, *in, m) && is_checked(*in));
-        for (const classfile::Instruction& i : m.code->instructions)
-          if ((!is_covered || i.opcode == Opcode::invokedynamic) &&
-              writes(*in, i, of, fields, writers))
-            note(*in, m, i.pc,
-                 fmt::format("the invariant of {} after this {} writes a field that it reads",
-                             classfile::java_name(of.name),
-                             i.opcode == Opcode::invokedynamic ? "lambda" : "code"));
-      }
   }
 
   /// `check` starts in the methods of the class.

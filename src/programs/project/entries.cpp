@@ -43,6 +43,16 @@ void add_declared_of_file(JavaSubject& java, Entries& into) {
   java.turn_to_class(classes.front());
 }
 
+void add_constructors_of_heir(JavaSubject& java, Entries& into) {
+  const classfile::ClassFile& c = *file_of(java.classes(), java.name());
+  if (c.flags.is_abstract() ||
+      classfile::is_of_the_runtime(c.super_name.value_or(classfile::kObject)))
+    return;
+  for (const classfile::Method& m : c.methods)
+    if (m.name == "<init>" && !m.flags.is_private() && !m.flags.is_synthetic())
+      into.methods.push_back({java.name(), fmt::format("{}{}", m.name, m.descriptor)});
+}
+
 void add_hidden(const std::vector<JavaSubject::Hidden>& methods, Entries& into) {
   for (const JavaSubject::Hidden& m : methods)
     if (m.has_captures)
@@ -60,6 +70,8 @@ void add_returned(JavaSubject& java, const std::vector<JavaSubject::Hidden>& met
            duty_of(c.text) == syntax::Duty::precondition;
   });
   for (const JavaSubject::Hidden& m : methods) {
+    if (m.is_speculative && std::ranges::count(into.methods, Entry{m.owner, m.entry}) == 0)
+      into.speculative.insert({m.owner, m.entry});
     const std::string whole = fmt::format("{}.{}", classfile::java_name(m.owner), m.entry);
     if (limits_inputs && with_contract(whole, java.classes()) == whole)
       into.left_out.push_back(

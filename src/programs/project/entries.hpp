@@ -13,6 +13,8 @@ namespace heapsum::programs {
 void add_declared(JavaSubject& java, Entries& into);
 /// The same for the other classes of its file. A program with symbolic values starts in its main, and nowhere else.
 void add_declared_of_file(JavaSubject& java, Entries& into);
+/// Adds nothing unless the class extends another one of the program.
+void add_constructors_of_heir(JavaSubject& java, Entries& into);
 void add_hidden(const std::vector<JavaSubject::Hidden>& methods, Entries& into);
 /// Adds the methods behind returned objects. One without a contract is left out if JML may limit its inputs.
 void add_returned(JavaSubject& java, const std::vector<JavaSubject::Hidden>& methods,

@@ -315,6 +315,10 @@ Entries Project::declared(const std::string& file) const {
   // A class without methods of its own stands for the classes inside it.
   if (!c.is_one_class && all.methods.empty() && all.left_out.empty())
     add_declared_of_file(*java, all);
+  // Its tests call what it inherits. A verdict on its constructors alone would mislead.
+  if (all.methods.empty() && all.left_out.empty() && c.is_single && !c.wanted.all_classes &&
+      c.wanted.purpose == Purpose::judge)
+    add_constructors_of_heir(*java, all);
   return c.selected(std::move(all));
 }
 
@@ -349,6 +353,11 @@ Entries Project::entries(const std::string& file) const {
   });
   std::erase_if(all.left_out, [&](const LeftOut& m) { return c.selection.excludes(m.entry, ""); });
   return all;
+}
+
+bool Project::has_all_entries() const {
+  const Content& c = *content_;
+  return c.wanted.all_classes && c.wanted.entry.empty() && !c.is_one_class && c.selection.is_all();
 }
 
 std::vector<std::string> Project::methods_beyond(

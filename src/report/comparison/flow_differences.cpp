@@ -49,17 +49,24 @@ const char* why_flows_differ(const RowsAtBound& rows) {
 
 }  // namespace
 
-std::vector<std::string> flow_differences(const Comparison& comparison) {
+std::map<std::uint32_t, RowsAtBound> comparable_rows(const Comparison& comparison) {
   std::map<std::uint32_t, RowsAtBound> by_k;
-  for (const ComparisonRow& row : comparison.rows)
+  for (const ComparisonRow& row : comparison.rows) {
+    const ComparisonColumn* column = column_of(comparison, row);
+    if (column != nullptr && !column->keeps_flows) continue;
     if (row.status == ComparisonRow::Status::finished && row.figures) by_k[row.k].push_back(&row);
+  }
+  return by_k;
+}
+
+std::vector<std::string> flow_differences(const Comparison& comparison) {
   std::vector<std::string> lines;
   std::string_view last_reason;
-  for (const auto& [k, rows] : by_k) {
+  for (const auto& [k, rows] : comparable_rows(comparison)) {
     if (agree_on_flows(rows)) continue;
     std::vector<std::string> counts;
     for (const ComparisonRow* row : rows)
-      counts.push_back(fmt::format("{} by {}", grouped(row->figures->flows), row->mode));
+      counts.push_back(fmt::format("{} by {}", grouped(row->figures->flows), row->name()));
     const std::string_view reason = why_flows_differ(rows);
     lines.push_back(
         fmt::format("k {}: {}. {}", k_text(k), fmt::join(counts, ", "),

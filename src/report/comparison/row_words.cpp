@@ -13,6 +13,14 @@
 
 namespace heapsum::report {
 
+namespace {
+
+std::string with_flags(const std::string& text, const std::string& flags) {
+  return flags.empty() ? text : text + " " + flags;
+}
+
+}  // namespace
+
 std::string remark(const ComparisonRow& row) {
   switch (row.status) {
     case ComparisonRow::Status::finished: return "";
@@ -47,6 +55,20 @@ std::string limits_of_rows(const Comparison& c) {
     parts.push_back(fmt::format("at most {} a row", memory_text(*c.options.max_memory_bytes)));
   if (c.repeat) parts.push_back(counted(*c.repeat, "run") + " of each row");
   return fmt::format("{}", fmt::join(parts, ", "));
+}
+
+std::string configuration_of(const Comparison& c, const ComparisonRow& row) {
+  const ComparisonColumn* column = column_of(c, row);
+  return with_flags(with_flags(row.mode, c.flags), column != nullptr ? column->flags : "");
+}
+
+std::vector<std::string> configuration_notes(const Comparison& c) {
+  std::vector<std::string> notes;
+  if (!c.flags.empty()) notes.push_back("Options: " + c.flags);
+  for (const ComparisonColumn& column : c.columns)
+    notes.push_back(
+        fmt::format("Column {}: {}", column.name, with_flags(column.mode, column.flags)));
+  return notes;
 }
 
 }  // namespace heapsum::report

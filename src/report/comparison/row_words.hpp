@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include <heapsum/report/comparison.hpp>
 
@@ -14,5 +15,9 @@ std::string remark(const ComparisonRow& row);
 std::string spread_text(const RepeatedTime& time);
 /// Lists the bounds, assumptions and limits other than k and the scope.
 std::string limits_of_rows(const Comparison& c);
+/// Returns the policy of the row, the shared options, and then those of its column: "summary --unwind 9 --sets listed".
+std::string configuration_of(const Comparison& c, const ComparisonRow& row);
+/// Returns a line for the shared options, if any were given, and one that defines each column.
+std::vector<std::string> configuration_notes(const Comparison& c);
 
 }  // namespace heapsum::report

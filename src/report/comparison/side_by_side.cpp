@@ -51,7 +51,7 @@ void add_side_by_side(const Comparison& c, const SideBySide::Cells& names, SideB
     if (row.status != ComparisonRow::Status::finished &&
         row.status != ComparisonRow::Status::skipped)
       table.notes.push_back(fmt::format("{}, k {}, {}: {}.", fmt::join(names, ", "), k_text(row.k),
-                                        row.mode, remark(row)));
+                                        row.name(), remark(row)));
   for (const std::string& difference : flow_differences(c))
     table.notes.push_back(
         fmt::format("Flows differ in {}, {}", fmt::join(names, ", "), difference));
@@ -73,13 +73,14 @@ SideBySide side_by_side(Comparisons all) {
   if (has_scope) table.keys.insert(table.keys.begin() + 1, "scope");
   table.measures = {"seconds", "states", "paths"};
   for (const ComparisonRow& row : first.rows)
-    if (row.k == first.rows[0].k) table.modes.push_back(row.mode);
+    if (row.k == first.rows[0].k) table.modes.push_back(row.name());
   const auto with_arrays = std::ranges::max_element(
       all, {}, [](const Comparison& c) { return c.options.max_array_length; });
   table.notes = {
       fmt::format("Settings: {}.", limits_of_rows(*with_arrays)),
       fmt::format("Paths are complete ones. Seconds are {}.",
                   first.repeat ? "processor time: median (min-max)" : "wall-clock time")};
+  for (std::string& note : configuration_notes(first)) table.notes.push_back(std::move(note));
   if (std::ranges::any_of(all, has_unfinished_row))
     table.notes.emplace_back(
         "A run that was stopped has ≥, and one that failed or was skipped has -.");

@@ -252,7 +252,9 @@ bool is_fresh_target(const syntax::Program& program, const semantics::Config& c,
                      const semantics::InputReference& r, Location l) {
   if (!l.is_input() || !c.heap.input(l).name) return false;
   const AccessPathPtr& name = c.heap.input(l).name;
-  if (!name->base || name->base != r.name->base || name->field != r.name->field)
+  // A reference has a location for each family of classes, and these share its name.
+  if (!name->base || name->base != r.name->base || name->field != r.name->field ||
+      name->owner != r.name->owner)
     return name == r.name;
   if (!syntax::has_length(program, c.heap[l].of)) return true;
   for (std::size_t i = 0; c.inputs.references[i].choice != r.choice; ++i) {

@@ -20,8 +20,10 @@ namespace {
 
 void write_labelled(std::string_view label, const std::string& text, std::ostream& out) {
   constexpr std::size_t kLabelWidth = 8;
-  // Wrapping would turn the spaces of a string into one.
-  const bool is_kept_whole = text.find("  ") != std::string::npos;
+  // Wrapping would turn the spaces of a string into one, and split a statement that people copy.
+  const bool is_statement =
+      (label.empty() || label == "calls") && text.find("; ") == std::string::npos;
+  const bool is_kept_whole = is_statement || text.find("  ") != std::string::npos;
   for (const std::string& line :
        is_kept_whole ? std::vector{text} : wrapped(text, kLineWidth - kLabelWidth - 2)) {
     fmt::print(out, "  {}{}\n", padded(label, kLabelWidth), line);
@@ -42,6 +44,62 @@ std::string in_ink(const Ink& ink, EquivVerdict verdict, const std::string& text
   return verdict == EquivVerdict::inconclusive ? ink.warning(text) : ink.good(text);
 }
 
+/// first_calls: only one difference for each edit has its calls. least: the others, the reasons and most rows are only counted.
+enum class Detail : std::uint8_t { all, first_calls, least };
+
+/// Calls come first. The differences of a method that need a forged object share one line.
+void write_differences(const EquivFindings& f, const EquivStyle& style, Detail detail,
+                       std::ostream& out) {
+  const Ink ink(style.color);
+  std::vector<std::pair<const MethodEquivalence*, const VersionDifference*>> all;
+  for (const MethodEquivalence& m : f.methods)
+    for (const VersionDifference& d : m.differences) all.emplace_back(&m, &d);
+  std::ranges::stable_sort(all, {}, [&](const auto& one) {
+    const VersionDifference& d = *one.second;
+    return std::tuple(d.sets_fields(), d.scenario.statements.empty(),
+                      detail == Detail::all ? 0 : d.call.size());
+  });
+  std::set<const MethodEquivalence*> brief;
+  std::size_t printed = 0;
+  bool has_forged = false;
+  for (const auto& [m, d] : all) {
+    const bool is_first = detail == Detail::all || printed++ < std::max<std::size_t>(f.edits, 1);
+    const bool is_whole = style.verbose || (is_first && !d->sets_fields());
+    if (!is_whole && (!brief.insert(m).second || (detail == Detail::least && !is_first))) continue;
+    fmt::print(out, "{}: {}: {}", ink.bold(m->where.file.empty() ? m->entry : shown(m->where)),
+               d->is_likely_fix ? ink.warning("likely fix") : ink.bad("difference"), headline(*d));
+    if (is_whole)
+      write_text(*d, style, out << '\n');
+    else if (d->sets_fields())
+      out << ", on forged fields in " << (columns(d->call) <= kLineWidth ? d->call : m->entry);
+    else
+      out << ", in " << m->entry;
+    has_forged |= d->sets_fields();
+    out << '\n';
+  }
+  if (!brief.empty())
+    fmt::print(out, "-v shows each difference in full{}.\n\n",
+               has_forged ? "; no calls were found that build the forged fields" : "");
+}
+
+/// Keeps the few worst rows, without their reasons.
+void write_worst_methods(const EquivFindings& f, const Ink& ink, std::ostream& out) {
+  constexpr std::size_t kRowsOfEdit = 6;
+  std::vector<const MethodEquivalence*> rows;
+  rows.reserve(f.methods.size());
+  for (const MethodEquivalence& m : f.methods) rows.push_back(&m);
+  std::ranges::stable_sort(rows, std::greater(), &MethodEquivalence::verdict);
+  std::map<EquivVerdict, std::size_t, std::greater<>> rest;
+  for (std::size_t n = 0; n < rows.size(); ++n)
+    if (n < kRowsOfEdit * std::max<std::size_t>(f.edits, 1))
+      fmt::print(out, "{}  {}\n", rows[n]->entry,
+                 in_ink(ink, rows[n]->verdict, word(rows[n]->verdict)));
+    else
+      ++rest[rows[n]->verdict];
+  for (const auto& [verdict, count] : rest) fmt::print(out, "{} more {}; ", count, word(verdict));
+  out << "-v lists each method with its reasons.\n";
+}
+
 void write_methods(const EquivFindings& f, const Ink& ink, std::ostream& out) {
   std::size_t names = 0, verdicts = 0;
   for (const MethodEquivalence& m : f.methods) {
@@ -55,6 +113,34 @@ void write_methods(const EquivFindings& f, const Ink& ink, std::ostream& out) {
     for (const std::string& reason : m.reasons) write_sentence("  - ", reason, out);
   }
   if (f.methods.empty()) out << "No method that both versions have has changed.\n";
+}
+
+void write_trust(const EquivFindings& f, Detail detail, std::ostream& out) {
+  const auto is_claim = [](EquivVerdict verdict) { return verdict <= EquivVerdict::within_bounds; };
+  const bool claims =
+      is_claim(f.verdict) || std::ranges::any_of(f.methods, is_claim, &MethodEquivalence::verdict);
+  if (!claims || f.grounds.trusted.empty()) return;
+  out << "\nThe proofs trust these facts:" << (detail == Detail::least ? "" : "\n");
+  for (const TrustedFact& fact : f.grounds.trusted)
+    if (detail == Detail::least)
+      out << ' ' << fact.name << (&fact == &*f.grounds.trusted.rbegin() ? "\n" : ",");
+    else
+      write_sentence("  ", fact.name + ": " + fact.sentence, out);
+}
+
+std::string report_text(const EquivFindings& f, const EquivStyle& style, Detail detail) {
+  const Ink ink(style.color);
+  std::ostringstream out;
+  write_differences(f, style, detail, out);
+  if (style.verbose) write_proved(f.grounds, out);
+  detail == Detail::least ? write_worst_methods(f, ink, out) : write_methods(f, ink, out);
+  std::vector<std::string> remarks = remarks_on(f);
+  for (const DifferenceTests& test : f.tests) remarks.push_back(test.file + ": " + test.remark);
+  if (!remarks.empty()) out << '\n';
+  for (const std::string& remark : remarks) write_sentence("", remark, out);
+  write_trust(f, detail, out);
+  fmt::print(out, "\n{}\n", ink.bold(in_ink(ink, f.verdict, word(f.verdict))));
+  return std::move(out).str();
 }
 
 }  // namespace
@@ -121,9 +207,16 @@ void write_text(const VersionDifference& difference, const EquivStyle& style, st
   constexpr std::size_t kLongestCondition = 270;
   const std::string condition = condition_text(difference);
   const std::vector<std::string>& calls = difference.scenario.statements;
-  for (const std::string& call : calls)
-    write_labelled(&call == calls.data() ? "calls" : "", call + (&call == &calls.back() ? "" : ";"),
-                   out);
+  constexpr std::size_t kMostLines = 16;
+  const std::size_t together = 1 + calls.size() / (kMostLines + 1);
+  for (std::size_t n = 0; n < calls.size(); n += together)
+    write_labelled(
+        n == 0 ? "calls" : "",
+        fmt::format(
+            "{}{}",
+            fmt::join(std::span(calls).subspan(n, std::min(together, calls.size() - n)), "; "),
+            n + together < calls.size() ? ";" : ""),
+        out);
   if (calls.empty()) {
     write_labelled("call", difference.call, out);
     write_labelled("when",
@@ -140,30 +233,18 @@ void write_text(const VersionDifference& difference, const EquivStyle& style, st
 }
 
 void write_text(const EquivFindings& findings, const EquivStyle& style, std::ostream& out) {
-  const Ink ink(style.color);
-  for (const MethodEquivalence& m : findings.methods)
-    for (const VersionDifference& d : m.differences) {
-      fmt::print(out, "{}: {}: {}\n", ink.bold(m.where.file.empty() ? m.entry : shown(m.where)),
-                 d.is_likely_fix ? ink.warning("likely fix") : ink.bad("difference"), headline(d));
-      write_text(d, style, out);
-      out << '\n';
-    }
-  if (style.verbose) write_proved(findings.grounds, out);
-  write_methods(findings, ink, out);
-  std::vector<std::string> remarks = remarks_on(findings);
-  for (const DifferenceTests& test : findings.tests)
-    remarks.push_back(test.file + ": " + test.remark);
-  if (!remarks.empty()) out << '\n';
-  for (const std::string& remark : remarks) write_sentence("", remark, out);
-  const auto is_claim = [](EquivVerdict verdict) { return verdict <= EquivVerdict::within_bounds; };
-  const bool claims = is_claim(findings.verdict) ||
-                      std::ranges::any_of(findings.methods, is_claim, &MethodEquivalence::verdict);
-  if (claims && !findings.grounds.trusted.empty()) {
-    out << "\nThe proofs trust these facts:\n";
-    for (const TrustedFact& fact : findings.grounds.trusted)
-      write_sentence("  ", fact.name + ": " + fact.sentence, out);
+  constexpr std::size_t kLinesOfEdit = 40;
+  const bool may_shorten =
+      !style.verbose && findings.grounds.is_java && findings.verdict == EquivVerdict::different;
+  std::string text;
+  for (const Detail detail : {Detail::all, Detail::first_calls, Detail::least}) {
+    text = report_text(findings, style, detail);
+    if (!may_shorten ||
+        std::cmp_less_equal(std::ranges::count(text, '\n'),
+                            kLinesOfEdit * std::max<std::size_t>(findings.edits, 1)))
+      break;
   }
-  fmt::print(out, "\n{}\n", ink.bold(in_ink(ink, findings.verdict, word(findings.verdict))));
+  out << text;
 }
 
 void write_junit_xml(const EquivFindings& findings, std::ostream& out) {

@@ -125,7 +125,9 @@ void write_json(const CheckFindings& f, std::ostream& out) {
   for (const MethodCheck& m : f.methods) all["methods"].push_back(json_of(m));
   for (const Property& p : f.properties)
     all["properties"].push_back(
-        {{"kind", word(p.kind)}, {"where", part(p.where)}, {"standing", word(p.standing)}});
+        {{"kind", p.kind == OutcomeKind::cut ? "endless loop" : word(p.kind)},
+         {"where", part(p.where)},
+         {"standing", word(p.standing)}});
   out << text_of(all, 2) << '\n';
 }
 

@@ -9,6 +9,7 @@
 #include <heapsum/report/comparison.hpp>
 
 #include "comparison/estimate_words.hpp"
+#include "comparison/row_words.hpp"
 #include "json_parts.hpp"
 
 namespace heapsum::report {
@@ -37,6 +38,8 @@ json json_of(const Figures& f) {
 
 json json_of(const Comparison& c, const ComparisonRow& row) {
   json all{{"mode", row.mode},
+           {"column", row.name()},
+           {"configuration", configuration_of(c, row)},
            {"k", row.k == ComparisonRow::kNoBound ? json(nullptr) : json(row.k)},
            {"unwind", row.unwind},
            {"status", word(row.status)},
@@ -63,6 +66,7 @@ json json_of(const Comparison& c, const ComparisonRow& row) {
 json options_of(const Comparison& c) {
   const Options& o = c.options;
   json all{{"scope", o.scope},
+           {"sets", c.has_listed_sets ? "listed" : "deferred"},
            {"symbolic_null", o.symbolic_null},
            {"symbolic_alias", o.symbolic_alias},
            {"timeout_seconds", or_null(o.timeout_seconds)}};

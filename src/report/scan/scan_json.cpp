@@ -51,6 +51,11 @@ void write_json(const ScanFindings& f, const ScanStyle& style, std::ostream& out
                    {"suppressed", f.suppressed},
                    {"unconfirmed", f.unconfirmed}};
   all["laws"] = {{"all", f.laws}, {"untested", f.untested_laws}};
+  for (const ScannedStates& s : f.states) {
+    auto& row = all["state_searches"].emplace_back();
+    row = {{"class", s.of}, {"nodes", s.nodes}, {"states", s.states}, {"trusted", s.trusted}};
+    if (!s.open.empty()) row["open"] = s.open;
+  }
   if (!f.stop.empty()) all["stopped_by"] = f.stop;
   if (!f.trouble.empty()) all["trouble"] = f.trouble;
   for (const auto& [part, why] : f.unread)

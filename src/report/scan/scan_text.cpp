@@ -74,6 +74,23 @@ void write_gaps(const ScanFindings& f, std::ostream& out) {
                  m.is_complete ? "not called" : "no complete path", m.obstacle.empty() ? "" : ": ",
                  m.obstacle);
   for (const std::string& law : f.untested_laws) out << law << '\n';
+  for (const ScannedStates& s : f.states)
+    if (!s.open.empty()) fmt::print(out, "{}: the search of states is open: {}\n", s.of, s.open);
+}
+
+void write_states(const std::vector<ScannedStates>& all, std::ostream& out) {
+  if (all.empty()) return;
+  std::uint64_t states = 0, closed = 0;
+  std::uint32_t nodes = ~0U;
+  for (const ScannedStates& s : all) {
+    states += s.states;
+    if (!s.open.empty()) continue;
+    ++closed;
+    nodes = std::min(nodes, s.nodes);
+  }
+  fmt::print(out, "Built states searched: {}; {} of {} closed{} (see check --inputs built)\n",
+             grouped(states), closed, counted(all.size(), "linked class", "linked classes"),
+             closed == 0 ? "" : fmt::format(" up to {} nodes", nodes));
 }
 
 void write_coverage(const ScanFindings& f, std::ostream& out) {
@@ -97,6 +114,7 @@ void write_coverage(const ScanFindings& f, std::ostream& out) {
   }
   if (f.laws > 0)
     fmt::print(out, "Laws tested: {}\n", share(f.laws - f.untested_laws.size(), f.laws));
+  write_states(f.states, out);
   if (!f.trouble.empty()) fmt::print(out, "Some calls were not tried: {}\n", f.trouble);
   if (!f.unread.empty())
     fmt::print(out, "Not scanned: {} of the target\n", counted(f.unread.size(), "part"));

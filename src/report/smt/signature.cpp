@@ -7,8 +7,8 @@
 
 #include <heapsum/semantics/input_heap.hpp>
 
+#include <heapsum/report/smt_terms.hpp>
 #include "graph/graph_builder.hpp"
-#include "smt_terms.hpp"
 
 namespace heapsum::report::smt {
 namespace {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "smt_terms.hpp"
+#include <heapsum/report/smt_terms.hpp>
 
 #include <algorithm>
 #include <cctype>
+#include <set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -140,6 +141,52 @@ std::string if_then_else(std::span<const std::string> cases) {
 std::string junction(std::string_view word, std::span<const std::string> parts) {
   if (parts.empty()) return word == "and" ? "true" : "false";
   return parts.size() == 1 ? parts[0] : fmt::format("({} {})", word, fmt::join(parts, " "));
+}
+
+Result<std::string, std::string> applied(const PathGraph::Node& n, NumberType of_operands,
+                                         std::vector<std::string> operands) {
+  using Kind = PathGraph::Kind;
+  const auto call = [&](std::string_view f) {
+    return fmt::format("({} {})", f, fmt::join(operands, " "));
+  };
+  switch (n.kind) {
+    case Kind::truth:
+    case Kind::falsity:
+    case Kind::null: return std::string(operator_of(n));
+    case Kind::literal: return literal(n.type, n.value);
+    case Kind::parameter:
+    case Kind::object: HS_CHECK(false);
+    case Kind::element: operands.push_back(literal({}, n.value)); [[fallthrough]];
+    case Kind::field: return call(symbol(field_function(n)));
+    case Kind::has_class: return fmt::format("(= {} {})", call("class-of"), class_symbol(n.name));
+    case Kind::negation:
+    case Kind::conjunction:
+    case Kind::disjunction: return call(operator_of(n));
+    case Kind::cases: return if_then_else(operands);
+    case Kind::same: return call("=");
+    case Kind::equal: return call(is_float(of_operands) ? "fp.eq" : "=");
+    case Kind::less: return call(is_float(of_operands) ? "fp.lt" : "bvslt");
+    case Kind::operation: break;
+  }
+  return operation(n, of_operands, operands);
+}
+
+/// The log is shorter than the fields of all objects that it may change.
+std::vector<Store> stores(const PathGraph& graph) {
+  std::vector<Store> all;
+  std::set<std::string> logged;
+  for (const PathGraph::Write& write : graph.log) {
+    all.push_back({field_function(graph.nodes[write.cell]), write});
+    logged.insert(all.back().field);
+  }
+  for (const PathGraph::Object& object : graph.objects)
+    for (const PathGraph::Write& write : object.writes)
+      if (std::string field = field_function(graph.nodes[write.cell]);
+          !object.is_input || !logged.contains(field))
+        all.push_back({std::move(field), write, object.exists});
+  std::set<std::pair<PathGraph::Index, PathGraph::Index>> seen;
+  std::erase_if(all, [&](const Store& s) { return !seen.emplace(s.write.cell, s.exists).second; });
+  return all;
 }
 
 }  // namespace heapsum::report::smt

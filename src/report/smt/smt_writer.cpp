@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A summary in SMT-LIB 2.6: the signature, definitions for each path, and their union (docs/export.md).
 #include <map>
-#include <set>
 #include <sstream>
 
 #include <fmt/format.h>
@@ -9,10 +8,10 @@
 
 #include <heapsum/report/writers.hpp>
 
+#include <heapsum/report/smt_terms.hpp>
 #include "json/json_parts.hpp"
 #include "shared_terms.hpp"
 #include "signature.hpp"
-#include "smt_terms.hpp"
 
 namespace heapsum::report::smt {
 namespace {
@@ -51,7 +50,7 @@ class PathPrinter {
 
   /// Returns the local terms, and then a line each for the tests, the bounds and the effects.
   Result<std::string, std::string> text() && {
-    const std::vector<Store> all = stores();
+    const std::vector<Store> all = stores(graph_);
     const std::vector<bool> is_used = used_nodes(all);
     for (std::size_t i = 0; i < graph_.nodes.size(); ++i) {
       if (!is_used[i]) continue;
@@ -69,30 +68,6 @@ class PathPrinter {
 
  private:
   using Kind = PathGraph::Kind;
-  struct Store {
-    std::string field;
-    PathGraph::Write write;
-    PathGraph::Index exists = 0;
-  };
-
-  /// The first store to a cell gives its final value. The log is shorter than the fields of all objects that it may change.
-  [[nodiscard]] std::vector<Store> stores() const {
-    std::vector<Store> all;
-    std::set<std::string> logged;
-    for (const PathGraph::Write& write : graph_.log) {
-      all.push_back({field_function(graph_.nodes[write.cell]), write});
-      logged.insert(all.back().field);
-    }
-    for (const PathGraph::Object& object : graph_.objects)
-      for (const PathGraph::Write& write : object.writes)
-        if (std::string field = field_function(graph_.nodes[write.cell]);
-            !object.is_input || !logged.contains(field))
-          all.push_back({std::move(field), write, object.exists});
-    std::set<std::pair<PathGraph::Index, PathGraph::Index>> seen;
-    std::erase_if(all,
-                  [&](const Store& s) { return !seen.emplace(s.write.cell, s.exists).second; });
-    return all;
-  }
 
   [[nodiscard]] std::vector<bool> used_nodes(const std::vector<Store>& all) const {
     std::vector<bool> is_used(graph_.nodes.size());
@@ -144,34 +119,12 @@ class PathPrinter {
   }
 
   [[nodiscard]] Result<std::string, std::string> term_of(const PathGraph::Node& n) const {
+    if (n.kind == Kind::parameter) return symbol(signature_.entry + "$" + escaped(n.name));
+    if (n.kind == Kind::object) return object_term(static_cast<std::size_t>(n.value));
     std::vector<std::string> operands;
     operands.reserve(n.operands.size());
     for (const auto operand : n.operands) operands.push_back(terms_[operand]);
-    const auto call = [&](std::string_view f) {
-      return fmt::format("({} {})", f, fmt::join(operands, " "));
-    };
-    const guard::NumberType of_operands =
-        operands.empty() ? n.type : graph_.nodes[n.operands[0]].type;
-    switch (n.kind) {
-      case Kind::truth:
-      case Kind::falsity:
-      case Kind::null: return std::string(operator_of(n));
-      case Kind::literal: return literal(n.type, n.value);
-      case Kind::parameter: return symbol(signature_.entry + "$" + escaped(n.name));
-      case Kind::object: return object_term(static_cast<std::size_t>(n.value));
-      case Kind::element: operands.push_back(literal({}, n.value)); [[fallthrough]];
-      case Kind::field: return call(symbol(field_function(n)));
-      case Kind::has_class: return fmt::format("(= {} {})", call("class-of"), class_symbol(n.name));
-      case Kind::negation:
-      case Kind::conjunction:
-      case Kind::disjunction: return call(operator_of(n));
-      case Kind::cases: return if_then_else(operands);
-      case Kind::same: return call("=");
-      case Kind::equal: return call(is_float(of_operands) ? "fp.eq" : "=");
-      case Kind::less: return call(is_float(of_operands) ? "fp.lt" : "bvslt");
-      case Kind::operation: break;
-    }
-    return operation(n, of_operands, operands);
+    return applied(n, operands.empty() ? n.type : graph_.nodes[n.operands[0]].type, operands);
   }
 
   const Signature& signature_;

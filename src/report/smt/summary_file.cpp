@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "smt_terms.hpp"
+#include <heapsum/report/smt_terms.hpp>
 
 namespace heapsum::report::smt {
 namespace {

@@ -24,6 +24,7 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/report/writers.hpp>
 
+#include "built_text.hpp"
 #include "describe/closed_condition.hpp"
 #include "folded_defects.hpp"
 #include "grounds/grounds.hpp"
@@ -58,10 +59,19 @@ class CheckText {
     if (style_.verbose) write_proved(f_.grounds, out_);
     for (const FoundInvariants& i : f_.invariants) found(i);
     methods();
-    write_trusted(f_, out_);
-    if (style_.verbose) each_property();
-    properties();
-    fmt::print(out_, "{}{}\n", in_color(f_.verdict), excuses());
+    if (is_by_class_) {
+      write_built_classes(f_, out_);
+      write_built_grounds(f_, out_);
+    } else {
+      write_trusted(f_, out_);
+      if (style_.verbose) each_property();
+      properties();
+      hint();
+    }
+    // A method with a known bug is not safe, although the exit code is 0.
+    const bool only_passes =
+        f_.verdict == Verdict::violation && f_.gate() <= Verdict::within_bounds;
+    fmt::print(out_, "{}{}\n", only_passes ? ink_.good("passed") : in_color(f_.gate()), excuses());
   }
 
   void defect(const Defect& d) {
@@ -72,7 +82,7 @@ class CheckText {
     if (!d.unconfirmed.empty()) lines("because", {d.unconfirmed});
     if (!d.made_by.empty())
       lines("calls", {fmt::format("reached by {}", fmt::join(d.made_by, "; "))});
-    const bool is_input_plain = brevity_ < Brevity::one_counterexample &&
+    const bool is_input_plain = brevity_ < Brevity::one_counterexample && !is_by_class_ &&
                                 without_fields(d.condition, d.library_fields) == d.condition;
     if (d.made_by.empty() || is_input_plain || wants_whole(style_)) {
       lines("values", d.values);
@@ -95,7 +105,9 @@ class CheckText {
     constexpr std::size_t kFewOthers = 8;
     std::vector<const Defect*> in_full, others;
     for (const Defect& d : f_.defects)
-      if (wants_whole(style_) || folded_under(f_, d) == nullptr)
+      if (wants_whole(style_) ||
+          (folded_under(f_, d) == nullptr &&
+           !(is_by_class_ && d.is_warning && d.label != Label::unreached_state)))
         (d.label.value_or(Label::bug) <= Label::broken_law ? in_full : others).push_back(&d);
     const bool is_brief = brevity_ >= Brevity::one_counterexample;
     if (wants_whole(style_) || (!is_brief && others.size() <= kFewOthers)) {
@@ -119,8 +131,10 @@ class CheckText {
   }
 
   [[nodiscard]] std::string headline(const Defect& d) const {
-    const std::string severity =
-        d.unconfirmed.empty() ? ink_.bad("error") : ink_.warning("warning") + ": unconfirmed";
+    const bool is_excused = f_.excused > 0 && (d.is_warning || d.is_known);
+    const std::string severity = !d.unconfirmed.empty() ? ink_.warning("warning") + ": unconfirmed"
+                                 : is_excused           ? ink_.warning("warning")
+                                                        : ink_.bad("error");
     return fmt::format("{}: {}: {}: {}", ink_.bold(place(d.where)), severity, title(d),
                        d.where.text);
   }
@@ -149,6 +163,25 @@ class CheckText {
       if (const std::string line = folded_line(f_, m); !line.empty())
         all += line + "; -v has the details\n";
     if (!all.empty()) out_ << all << '\n';
+  }
+
+  /// A correct class fails on refused calls and on objects that no calls build, which surprises its author.
+  void hint() {
+    const auto blames_caller = [](const Defect& d) {
+      return d.label == Label::rejected_argument || d.label == Label::null_argument;
+    };
+    const auto is_bug = [](const Defect& d) {
+      return d.label.value_or(Label::bug) <= Label::broken_law || d.is_of_law();
+    };
+    if (f_.defects.empty() || std::ranges::any_of(f_.defects, is_bug) ||
+        std::ranges::any_of(f_.methods, is_built))
+      return;
+    if (!std::ranges::all_of(f_.defects, blames_caller))
+      out_ << "hint: no bug was found; --inputs built checks only the objects that public calls "
+              "build\n";
+    else if (f_.excused == 0)
+      out_ << "hint: if these failures are intended, --fail-on bug keeps them out of the exit "
+              "code, and so does --inputs built\n";
   }
 
   [[nodiscard]] std::string excuses() const {
@@ -263,6 +296,7 @@ class CheckText {
 
   std::string looked_at(const MethodCheck& m) const {
     if (m.options.mode.empty()) return "not checked";
+    if (is_built(m)) return "on built states";
     return fmt::format("{}; {}", bounds(m), counted_paths(m));
   }
 
@@ -306,6 +340,7 @@ class CheckText {
     std::size_t widest = 0;
     for (const MethodCheck& m : f_.methods) widest = std::max(widest, columns(m.entry));
     for (const MethodCheck& m : f_.methods) {
+      if (is_by_class_ && (is_built(m) || m.verdict <= Verdict::within_bounds)) continue;
       const std::string verdict = m.vacuous ? "vacuous" : word(m.verdict);
       fmt::print(out_, "{}  {}  {}\n", padded(m.entry, widest),
                  m.vacuous ? ink_.warning(padded(verdict, 12)) : padded_verdict(m.verdict),
@@ -435,6 +470,7 @@ class CheckText {
   Ink ink_;
   std::ostream& out_;
   Brevity brevity_;
+  const bool is_by_class_ = !wants_whole(style_) && std::ranges::any_of(f_.methods, is_built);
   std::set<std::string> printed_reasons_{};
 };
 

@@ -83,7 +83,7 @@ class ComparisonTable {
     const bool grouped_by_k = rows.size() > 1 && rows[0].k == rows[1].k;
     for (std::size_t i = 0; i < rows.size(); ++i) {
       if (i > 0 && rows[i].k != rows[i - 1].k && grouped_by_k) out << '\n';
-      const std::string name = head(k_text(rows[i].k), rows[i].mode);
+      const std::string name = head(k_text(rows[i].k), rows[i].name());
       if (rows[i].figures) {
         write_line(
             out, name, [&](const Column& c) { return c.cells[i]; }, remark(rows[i]));
@@ -98,7 +98,7 @@ class ComparisonTable {
     std::size_t k_width = 1, mode_width = 4;
     for (const ComparisonRow& row : comparison_.rows) {
       k_width = std::max(k_width, k_text(row.k).size());
-      mode_width = std::max(mode_width, row.mode.size());
+      mode_width = std::max(mode_width, row.name().size());
     }
     return right(k, k_width) + "  " + padded(mode, mode_width);
   }
@@ -119,7 +119,7 @@ std::string seconds_text(double seconds) { return fmt::format("{:.4f}", seconds)
 
 void add_ratios(ComparisonTable& table, const Comparison& c) {
   const bool any = std::any_of(c.rows.begin(), c.rows.end(), [&](const ComparisonRow& row) {
-    return row.mode != "summary" && to_summary(c, row).has_value();
+    return row.name() != "summary" && to_summary(c, row).has_value();
   });
   if (!any) return;
   const auto ratio = [&c](std::optional<double> Ratio::*which) {
@@ -147,6 +147,8 @@ void write_costs(const Comparison& c, std::ostream& out) {
   table.add_count("", "flows", [](const Figures& f) { return f.flows; });
   table.add_count("", "states", [](const Figures& f) { return f.stats.states; });
   table.add_count("aliasing", "forks", [](const Figures& f) { return f.aliasing_forks; });
+  table.add_count("", "queries",
+                  [](const Figures& f) { return count_of(f.stats.queries, "total"); });
   table.add("", "seconds",
             [](const ComparisonRow& row) { return seconds_text(row.figures->stats.seconds); });
   table.add("in", "solvers", [](const ComparisonRow& row) {
@@ -168,10 +170,10 @@ void write_estimates(const Comparison& all, std::ostream& out) {
   Comparison c;
   for (const ComparisonRow& row : all.rows)
     if (estimate_of(all, row) != nullptr) {
-      c.rows.push_back({.mode = row.mode, .k = row.k, .figures = Figures{}});
-    } else if (all.estimates->contains({row.mode, row.k})) {
+      c.rows.push_back({.mode = row.name(), .k = row.k, .figures = Figures{}});
+    } else if (all.estimates->contains({row.name(), row.k})) {
       c.rows.push_back(
-          {row.mode, row.k, row.unwind, Status::skipped, "a limit stopped the estimate"});
+          {row.name(), row.k, row.unwind, Status::skipped, "a limit stopped the estimate"});
     }
   ComparisonTable table(c);
   table.add("estimated", "paths", std::bind_front(estimate_text, std::cref(all)));
@@ -187,12 +189,13 @@ void write_questions(const Comparison& all, std::ostream& out) {
   std::erase_if(c.rows, [](const ComparisonRow& row) { return !row.figures; });
   if (c.rows.empty()) return;
   ComparisonTable table(c);
-  table.add_count("", "questions",
+  table.add_count("", "queries",
                   [](const Figures& f) { return count_of(f.stats.queries, "total"); });
   for (const std::string& name : answerers(c))
     table.add_count_if_any("", name,
                            [&](const Figures& f) { return count_of(f.stats.queries, name); });
-  out << "\nsolver queries, by stage\n\n";
+  out << fmt::format("\nsolver queries, by stage, of {} in {}{}\n\n", c.entry, c.file,
+                     c.options.scope.empty() ? "" : ", " + scope_text(c));
   table.write(out);
 }
 
@@ -230,21 +233,13 @@ std::string bounds_text(const Comparison& c) {
 }
 
 std::string modes_text(const Comparison& c) {
-  return listed(distinct(c, [](const ComparisonRow& row) { return row.mode; }));
-}
-
-/// The rows that finished, by bound.
-std::map<std::uint32_t, std::vector<const ComparisonRow*>> finished_rows(const Comparison& c) {
-  std::map<std::uint32_t, std::vector<const ComparisonRow*>> by_k;
-  for (const ComparisonRow& row : c.rows)
-    if (row.status == Status::finished) by_k[row.k].push_back(&row);
-  return by_k;
+  return listed(distinct(c, [](const ComparisonRow& row) { return row.name(); }));
 }
 
 /// Do the modes that finished agree on the number of flows? Where not: "k 2: 6 by lazier, …".
 void write_flows(const Comparison& c, std::ostream& out) {
   const bool compared =
-      std::ranges::any_of(finished_rows(c), [](const auto& at) { return at.second.size() > 1; });
+      std::ranges::any_of(comparable_rows(c), [](const auto& at) { return at.second.size() > 1; });
   if (const std::vector<std::string> differences = flow_differences(c); !differences.empty()) {
     out << "not all modes found equally many flows:\n";
     for (const std::string& line : differences)
@@ -252,11 +247,15 @@ void write_flows(const Comparison& c, std::ostream& out) {
   } else if (compared) {
     out << "modes that finished at the same k found equally many flows\n";
   }
+  for (const ComparisonColumn& column : c.columns)
+    if (!column.keeps_flows)
+      out << fmt::format("the flows of {} are not compared, because its options may change them\n",
+                         column.name);
 }
 
 void write_conclusion(const Comparison& c, std::ostream& out) {
-  std::uint64_t finished = 0;
-  for (const auto& [k, rows] : finished_rows(c)) finished += rows.size();
+  const auto finished = static_cast<std::size_t>(
+      std::ranges::count(c.rows, Status::finished, &ComparisonRow::status));
   if (std::any_of(c.rows.begin(), c.rows.end(), was_stopped))
     out << "\n≥: found before the row was stopped; all of it is at least that much\n";
   const std::string count =
@@ -270,11 +269,16 @@ void write_conclusion(const Comparison& c, std::ostream& out) {
 }  // namespace
 
 void write_text(const Comparison& c, std::ostream& out) {
-  out << fmt::format("{} in {}\n{}, {}\n\n", c.entry, c.file, modes_text(c), bounds_text(c));
+  out << fmt::format("{} in {}\n{}, {}\n", c.entry, c.file, modes_text(c), bounds_text(c));
+  for (const std::string& note : configuration_notes(c)) out << note << '\n';
+  out << '\n';
   write_costs(c, out);
   write_estimates(c, out);
-  write_questions(c, out);
   write_conclusion(c, out);
+}
+
+void write_stages(Comparisons all, std::ostream& out) {
+  for (const Comparison& c : all) write_questions(c, out);
 }
 
 }  // namespace heapsum::report

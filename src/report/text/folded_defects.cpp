@@ -12,9 +12,7 @@
 namespace heapsum::report {
 
 const MethodCheck* folded_under(const CheckFindings& findings, const Defect& defect) {
-  // A structure beyond the search may be deep enough for an overflow.
-  if (!defect.is_outside_states || !defect.made_by.empty() || defect.label == Label::bug ||
-      defect.exception == "StackOverflowError")
+  if (!defect.is_outside_states || !defect.made_by.empty() || defect.label == Label::bug)
     return nullptr;
   const auto at = std::ranges::find_if(
       findings.methods, [&](const MethodCheck& m) { return m.states && m.entry == defect.entry; });

@@ -18,12 +18,12 @@
 #include <heapsum/solver/z3_solvers.hpp>
 #include <heapsum/solver/z3_steps.hpp>
 
+#include <heapsum/solver/watch.hpp>
 #include "layers.hpp"
 #include "limits.hpp"
 #include "translate.hpp"
 #include "z3/circuit_size.hpp"
 #include "z3/context.hpp"
-#include "z3/watch.hpp"
 
 namespace heapsum::solver {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include <heapsum/drivers/drivers.hpp>
 #include <heapsum/jvm/replay.hpp>
-#include <heapsum/programs/drivers.hpp>
 #include <heapsum/report/check.hpp>
 #include <heapsum/task/task.hpp>
 
@@ -42,7 +42,7 @@ using Lowering = std::function<Result<programs::Target, std::string>(const lower
 Attempted attempt_method(const Lowering& lowering, lower::Extent& extent, const Attempt& attempt);
 
 /// Explores a driver. The defects come with their statements in `java` and their calls in `made_by`.
-Attempted attempt_driver(const programs::Drivers& drivers, const programs::Driver& driver,
+Attempted attempt_driver(const drivers::Drivers& drivers, const drivers::Driver& driver,
                          const Attempt& attempt);
 
 }  // namespace heapsum::check

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include <heapsum/programs/project.hpp>
+#include <heapsum/programs/target_list.hpp>
 #include <heapsum/report/check.hpp>
 
 namespace heapsum::check {
@@ -14,6 +15,10 @@ struct ReachedBug {
   programs::Entry entry;  // the method of the call that fails
   report::Defect defect;  // with its calls, and the name of its file without a folder
 };
+
+/// Lowering resolves the name that --entry gives.
+programs::Entry resolved_entry(const programs::TargetList& list, std::size_t at,
+                               const Budget& budget);
 
 class Callers {
  public:

@@ -60,7 +60,11 @@ struct Settings {
   /// Gets defects and their sources as the findings would have them if the check ended now. A later defect replaces an earlier
   /// one of its kind and source location. One call at a time.
   std::function<void(const report::CheckFindings&)> on_interim{};
+  bool has_built_inputs = false;
 };
+
+/// Sets all that --inputs built implies.
+void use_built_inputs(programs::Wanted& wanted, Settings& settings);
 
 /// What is wrong with the options for a program, ready to print.
 struct Complaints {

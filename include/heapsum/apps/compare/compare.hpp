@@ -29,6 +29,12 @@ using OnProgress = std::function<void(const explore::Result&)>;
 
 using Scope = std::map<std::string, std::uint32_t>;
 
+/// A policy with settings of its own. Its k, scope and budget are those of the comparison.
+struct Column {
+  task::Settings how;
+  report::ComparisonColumn shown{};  // without a name for one of Settings::modes
+};
+
 struct Settings {
   task::Settings how{};  // of each row, but for mode and k; so many rows at a time as it has jobs
   std::vector<task::Mode> modes{};
@@ -40,6 +46,9 @@ struct Settings {
       scopes{};  // of the same classes, none before a smaller one; empty: that of `how`
   std::optional<std::uint32_t> repeat{};  // runs of each row, for its processor time
   bool estimates = false;  // the paths of the rows that a lazy policy does not finish
+  std::vector<Column>
+      columns{};  // measured after the modes; their names differ from each other and from the policies'
+  std::string flags{};  // the options behind `how`, which the reports record
 };
 
 /// Its bounds fit the target (task::bounds_of).

@@ -25,6 +25,9 @@ struct Settings {
       false;  // the summary initialises by the paper's wrong rule (docs/differs.md, D1)
   std::uint64_t samples = 0;  // if not 0, only so many sampled paths are compared
   std::uint64_t seed = 0;     // of the sampled paths
+  bool certifies =
+      false;  // Z3 checks the summary, and there is no left side; the progress counts paths
+  std::ostream* certificate = nullptr;  // gets the queries of that check
 };
 
 /// Why these sides cannot be compared; empty: they can.

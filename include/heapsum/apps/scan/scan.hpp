@@ -32,6 +32,8 @@ namespace heapsum::scan {
 /// The concrete pass runs only in the sandbox, and not with Trust::off.
 enum class Passes : std::uint8_t { both, concrete, symbolic };
 
+struct Jvms;
+
 struct Settings {
   task::Budget budget{};
   std::uint32_t jobs = 0;  // 0: one for each core, or one if there are several ranks
@@ -46,6 +48,7 @@ struct Settings {
   std::set<programs::Entry> proved{};   // safe, so calls go on only while branches are left
   /// Gets new findings and their sources at once. A later one replaces an earlier one of its kind and source location.
   std::function<void(const report::ScanFindings&)> on_interim{};
+  std::shared_ptr<Jvms> jvms{};  // that outlive the scan; null: it starts its own
 };
 
 /// The timeout counts from `begin`.

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include <heapsum/closure/blocks.hpp>
 #include <heapsum/syntax/children.hpp>
 #include <heapsum/syntax/operators.hpp>
 #include <heapsum/task/clauses.hpp>
@@ -12,42 +13,11 @@ namespace heapsum::check {
 
 namespace {
 
+using closure::closure_of;
+using closure::returning_parts;
 using syntax::ExprId;
 
 std::size_t side_index(ExprId branch, bool side) { return 2 * branch.index() + (side ? 1 : 0); }
-
-/// Returns the expressions to which `next` leads from `root`, in any number of steps.
-std::set<ExprId> closure_of(ExprId root, const auto& next) {
-  std::set<ExprId> all;
-  for (std::vector<ExprId> waiting{root}; !waiting.empty();) {
-    const ExprId at = waiting.back();
-    waiting.pop_back();
-    if (all.insert(at).second) std::ranges::copy(next(at), std::back_inserter(waiting));
-  }
-  return all;
-}
-
-/// Returns the parts of the expression, without the blocks from which each way leads to a throw.
-std::vector<ExprId> returning_parts(const syntax::Program& program, ExprId at) {
-  const auto parts = [&](ExprId of) { return syntax::children(program[of].node); };
-  const auto* method = std::get_if<syntax::Blocks>(&program[at].node);
-  if (method == nullptr) return parts(at);
-  std::vector<ExprId> all;
-  std::vector<bool> fails(method->blocks.size());
-  for (std::size_t n = fails.size(); n-- > 0;) {
-    bool throws = false, jumps = false, goes_on = false;
-    for (const ExprId part : closure_of(method->blocks[n].body, parts)) {
-      throws |= std::holds_alternative<syntax::Throw>(program[part].node);
-      const auto* jump = std::get_if<syntax::Goto>(&program[part].node);
-      if (jump == nullptr || jump->blocks != at) continue;
-      jumps = true;
-      goes_on |= !fails[jump->target];
-    }
-    fails[n] = throws || (jumps && !goes_on);
-    if (!fails[n]) all.push_back(method->blocks[n].body);
-  }
-  return all;
-}
 
 /// The machine records a check wherever it evaluates such an expression.
 bool is_always_checked(const syntax::Program& program, ExprId at) {

@@ -86,6 +86,12 @@ std::set<std::string> files_in(const report::CheckFindings& findings) {
   return names;
 }
 
+std::string file_name_of(const programs::TargetList& list, const std::string& owner) {
+  const auto found = list.java->classes().find(owner);
+  return std::string(found && found.value() != nullptr ? found.value()->source_file.value_or("")
+                                                       : "");
+}
+
 void give_path(const programs::Project& project, const programs::Target& target,
                report::PlaceInSource& where) {
   if (target.java && !project.is_single())
@@ -125,6 +131,40 @@ std::set<std::string> library_classes(const programs::Project& project,
   return all;
 }
 
+bool is_library_class(const programs::TargetList& list, const std::string& name) {
+  if (classfile::is_of_the_runtime(name)) return false;
+  if (list.is_project()) return !list.project->has(name);
+  const std::string archive = archive_of(list.java->classes(), name);
+  return !archive.empty() && archive != archive_of(list.java->classes(), list.java->name());
+}
+
+std::string source_path(const programs::TargetList& list, const std::string& owner) {
+  if (list.is_project()) return fs::path(list.project->root()) / list.project->source_of(owner);
+  const std::string file = file_name_of(list, owner);
+  return classfile::is_of_the_runtime(owner) && owner != list.java->name()
+             ? fs::path()
+             : find_source(list.file, fs::path(owner).parent_path() / fs::path(file).filename())
+                   .value_or("");
+}
+
+void lead_overflows(const programs::TargetList& list, report::CheckFindings& findings) {
+  for (report::Defect& d : findings.defects) {
+    if (d.exception != "StackOverflowError" || !d.cause || !d.cause->thrown.empty() || d.thrown_at)
+      continue;
+    const auto is_there = [&](const report::Cause::Frame& f) {
+      return !f.is_users && file_name_of(list, f.owner) == d.where.file;
+    };
+    const auto own = std::ranges::find_if(d.cause->stack, &report::Cause::Frame::is_users);
+    if (own == d.cause->stack.end() || std::ranges::none_of(d.cause->stack, is_there)) continue;
+    const report::PlaceInSource line{
+        own->line, 0, "this line",
+        list.is_project() ? list.project->source_of(own->owner) : file_name_of(list, own->owner)};
+    for (report::Property& p : findings.properties)
+      if (report::defect_of(findings, p) == &d) p.where = line;
+    d.thrown_at = std::exchange(d.where, line);
+  }
+}
+
 void relocate(const programs::Project& project, const programs::Target& target,
               report::Defect& defect) {
   give_path(project, target, defect.where);
@@ -134,16 +174,7 @@ void relocate(const programs::Project& project, const programs::Target& target,
 
 void relocate(const programs::Project& project, const programs::Target& target,
               verdict::Table& method) {
-  for (verdict::Confirmed& failure : method.confirmed) relocate(project, target, failure.defect);
-  for (verdict::Unconfirmed& failure : method.unconfirmed)
-    relocate(project, target, failure.defect);
-  if (method.search)
-    for (auto& property : method.search->properties) give_path(project, target, property.where);
-  for (verdict::Proved& proved : method.proofs) {
-    for (report::Proof::Open& open : proved.proof.open) give_path(project, target, open.where);
-    for (report::Induction::Loop& loop : proved.induction.loops)
-      give_path(project, target, loop.where);
-  }
+  for (report::PlaceInSource* where : method.locations()) give_path(project, target, *where);
 }
 
 std::map<std::string, report::SourceFile> source_files(const programs::Project& project,

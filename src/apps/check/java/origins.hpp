@@ -7,6 +7,7 @@
 #include <string>
 
 #include <heapsum/programs/project.hpp>
+#include <heapsum/programs/target_list.hpp>
 #include <heapsum/report/check.hpp>
 
 #include "../method.hpp"
@@ -21,6 +22,12 @@ std::set<std::string> library_classes(programs::JavaSubject& checked,
 /// Returns the classes of the target that come from the project's dependencies.
 std::set<std::string> library_classes(const programs::Project& project,
                                       const programs::Target& target);
+
+bool is_library_class(const programs::TargetList& list, const std::string& name);
+/// Returns the path of a class's source. The file need not exist.
+std::string source_path(const programs::TargetList& list, const std::string& owner);
+/// An overflow inside the JDK moves to the user's line that leads there. Its fingerprints stay those of `thrown_at`.
+void lead_overflows(const programs::TargetList& list, report::CheckFindings& findings);
 
 /// Gives the source locations of a method the paths of their files in the project.
 void relocate(const programs::Project& project, const programs::Target& target,

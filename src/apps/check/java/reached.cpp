@@ -6,6 +6,7 @@
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/programs/api.hpp>
+#include <heapsum/verdict/findings.hpp>
 
 namespace heapsum::check {
 
@@ -20,24 +21,10 @@ programs::Entry entry_at(const Supply& supply, std::size_t method) {
               names->entry_descriptor};
 }
 
-std::string failing_class(const report::Cause& cause) {
-  const auto at = std::ranges::find_if(cause.stack, &report::Cause::Frame::is_users);
-  return at == cause.stack.end() ? "" : at->owner;
-}
-
 namespace {
 
 using report::Defect;
 using report::Label;
-
-/// A failure that only a JVM has run has no expression.
-bool is_reached_by(const Defect& d, const Defect& bug) {
-  if (title(d) != title(bug) || d.where.file != bug.where.file || d.where.line != bug.where.line)
-    return false;
-  return !d.cause || !bug.cause ||
-         (failing_class(*d.cause) == failing_class(*bug.cause) &&
-          (bug.where.text.empty() || bug.where.text == d.where.text));
-}
 
 bool is_unreached(const Defect& d) {
   return d.label.value_or(Label::unreached_state) == Label::unreached_state;
@@ -66,7 +53,7 @@ bool has_no_callees(const programs::TargetList& list, const programs::Entry& ent
 
 void label_reached(const Callers& callers, Defect& defect) {
   for (const ReachedBug& bug : callers.bugs())
-    if (defect.label != Label::bug && is_reached_by(defect, bug.defect)) {
+    if (defect.label != Label::bug && verdict::is_same_failure(defect, bug.defect)) {
       defect.label = Label::bug;
       defect.label_reason = "calls reach it";
       defect.not_made.clear();
@@ -84,7 +71,8 @@ std::vector<Defect> failures_by_calls(const Supply& supply, std::size_t method,
   if (!are_calls_an_opinion(settings)) return all;
   const programs::Entry entry = entry_at(supply, method);
   for (const ReachedBug& bug : settings.callers->bugs())
-    if (bug.entry == entry && bug.defect.is_on_jvm && !settings.ignored.contains(bug.defect.kind))
+    if (bug.entry == entry && bug.defect.is_on_jvm && !bug.defect.is_endless_loop() &&
+        !settings.ignored.contains(bug.defect.kind))
       all.push_back(bug.defect);
   return all;
 }
@@ -100,9 +88,9 @@ void add_reached(const Supply& supply, const Settings& settings,
   const auto suspects = [&] {
     std::set<programs::Entry> all;
     for (std::size_t at = 0; at < checked.size(); ++at)
-      for (verdict::Confirmed& failure : checked[at].table.confirmed) {
-        label_reached(*settings.callers, failure.defect);
-        if (is_unreached(failure.defect)) all.insert(entry_at(supply, at));
+      for (Defect* d : checked[at].table.defects()) {
+        label_reached(*settings.callers, *d);
+        if (is_unreached(*d)) all.insert(entry_at(supply, at));
       }
     return all;
   };
@@ -114,8 +102,8 @@ void add_reached(const Supply& supply, const Settings& settings,
   for (std::size_t at = 0; at < checked.size(); ++at)
     for (Defect& bug : failures_by_calls(supply, at, settings)) {
       verdict::Table& table = checked[at].table;
-      const auto is_it = [&](const Defect& d) { return is_reached_by(d, bug); };
-      if (std::ranges::any_of(table.confirmed, is_it, &verdict::Confirmed::defect)) continue;
+      const auto is_it = [&](const Defect& d) { return verdict::is_same_failure(d, bug); };
+      if (std::ranges::any_of(table.confirmed(), is_it, &verdict::Confirmed::defect)) continue;
       bug.entry = table.row().entry;
       if (bug.where.text.empty()) bug.where.text = "this line";
       table.add(verdict::Confirmed{std::move(bug), verdict::Confirmed::By::calls});
@@ -123,8 +111,8 @@ void add_reached(const Supply& supply, const Settings& settings,
 }
 
 void mark_excused(const Settings& settings, const std::vector<Defect*>& defects) {
-  if (!settings.failing || settings.callers == nullptr) return;
-  settings.callers->mark_known(defects);
+  if (!settings.failing || (settings.callers == nullptr && !settings.has_built_inputs)) return;
+  if (settings.callers != nullptr) settings.callers->mark_known(defects);
   for (Defect* d : defects)
     d->is_warning =
         d->is_known || !settings.failing->contains(d->label.value_or(Label::unreached_state));

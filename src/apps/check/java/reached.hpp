@@ -12,8 +12,7 @@ namespace heapsum::check {
 
 /// Returns the method as its callers name it.
 programs::Entry entry_at(const Supply& supply, std::size_t method);
-/// Returns the internal name of the innermost class of the user's in the stack; empty if there is none.
-std::string failing_class(const report::Cause& cause);
+
 /// Labels the defect as a bug if the calls so far have reached it.
 void label_reached(const Callers& callers, report::Defect& defect);
 

@@ -56,7 +56,7 @@ class Opinion {
                    sample.input};
     CheckedMethod found = check_method(run, java_, {.ignored = beyond_.ignored}, reporter);
     if (!found.has_defect()) return {};
-    return std::move(found.table.confirmed.front().defect);
+    return found.table.confirmed().front().defect;
   }
 
   [[nodiscard]] OutcomeKind kind_of(const jvm::Ending& end) const {

@@ -6,20 +6,19 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/analysis/calls.hpp>
+#include <heapsum/analysis/data_flow.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/programs/api.hpp>
-#include <heapsum/programs/data_flow.hpp>
 
 namespace heapsum::check {
 
 namespace {
 
+using analysis::is_element_access;
+using analysis::ValueOrigin;
 using classfile::Instruction;
 using classfile::Opcode;
-using programs::is_element_access;
-using programs::ValueOrigin;
-
-constexpr int kMostSuperclasses = 16;
 
 bool is_produced_by(const ValueOrigin& o, Opcode op) {
   return o.producer != nullptr && o.producer->opcode == op;
@@ -61,7 +60,7 @@ class LineFlow {
 
   /// Returns what the line passes for the values of its callee.
   [[nodiscard]] std::vector<ValueOrigin> passed(const std::vector<ValueOrigin>& values) const {
-    programs::Parameters from, unchanged, summands, containers;
+    analysis::Parameters from, unchanged, summands, containers;
     for (const ValueOrigin& value : values) {
       from |= value.from;
       summands |= value.summands;
@@ -95,7 +94,7 @@ class LineFlow {
 
   [[nodiscard]] bool compares(std::size_t parameter) const {
     return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
-      if (!programs::is_comparison(i.opcode)) return false;
+      if (!analysis::is_comparison(i.opcode)) return false;
       const auto is_it = [&](const ValueOrigin& o) {
         return o.parameter == parameter && !o.is_scaled;
       };
@@ -105,7 +104,7 @@ class LineFlow {
 
   /// A comparison among the parameters, or with a counter that runs up to one, is no limit.
   [[nodiscard]] bool limits(classfile::ClassPath& classes,
-                            const programs::Parameters& numbers) const {
+                            const analysis::Parameters& numbers) const {
     const auto has_one = [&](const ValueOrigin& o) { return (o.summands & numbers).any(); };
     const auto is_limit = [](const ValueOrigin& o) {
       return o.summands.none() || o.from != o.summands;
@@ -115,7 +114,7 @@ class LineFlow {
     return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
       if (classfile::is_call(i.opcode))
         return may_be_check(i) && std::ranges::any_of(flow_.arguments(i), has_one);
-      if (!programs::is_comparison(i.opcode)) return std::ranges::any_of(flow_.sizes(i), has_one);
+      if (!analysis::is_comparison(i.opcode)) return std::ranges::any_of(flow_.sizes(i), has_one);
       const ValueOrigin left = first_operand(i), right = flow_.operand(i, 0);
       if (stack_effect(*at_.file, i).takes == 1)
         return has_one(left) && left.parameter && !left.is_scaled;
@@ -124,11 +123,11 @@ class LineFlow {
   }
 
   /// The method may check the range of the elements of these parameters, or compute it.
-  [[nodiscard]] bool orders_elements(const programs::Parameters& containers) const {
+  [[nodiscard]] bool orders_elements(const analysis::Parameters& containers) const {
     const auto is_one = [&](const ValueOrigin& o) { return (o.element_of & containers).any(); };
     const auto has_one = [&](const ValueOrigin& o) { return (o.containers() & containers).any(); };
     return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
-      if (programs::is_comparison(i.opcode))
+      if (analysis::is_comparison(i.opcode))
         return is_one(first_operand(i)) || is_one(flow_.operand(i, 0));
       return i.opcode == Opcode::invokestatic && !is_active_call(i) &&
              called(*at_.file, i).name != at_.method->name &&
@@ -145,11 +144,13 @@ class LineFlow {
           arguments, [&](const ValueOrigin& o) { return o.parameter == parameter; });
       if (at == arguments.end()) return false;
       if (called(*at_.file, i).owner.name == "java/util/Objects") return true;
-      const CodeLine callee = callee_of(classes, called(*at_.file, i));
-      return callee.method != nullptr &&
-             std::ranges::count(callee.method->code->instructions, Opcode::athrow,
+      classfile::Hierarchy hierarchy(classes, analysis::no_built_in);
+      const auto callee = analysis::direct_target(hierarchy, called(*at_.file, i));
+      return callee &&
+             std::ranges::count(callee->method->code->instructions, Opcode::athrow,
                                 &Instruction::opcode) > 0 &&
-             LineFlow(callee).compares(static_cast<std::size_t>(at - arguments.begin()));
+             LineFlow({callee->owner->file, callee->method, 0, {}})
+                 .compares(static_cast<std::size_t>(at - arguments.begin()));
     });
   }
 
@@ -184,7 +185,7 @@ class LineFlow {
 
   const CodeLine& at_;
   const classfile::Code& code_;
-  programs::DataFlow flow_;
+  analysis::DataFlow flow_;
   std::vector<const Instruction*> line_{};
 };
 
@@ -227,19 +228,6 @@ bool dereferences(Opcode op) {
          op == Opcode::invokeinterface || op == Opcode::arraylength;
 }
 
-CodeLine callee_of(classfile::ClassPath& classes, const classfile::MethodRef& call) {
-  std::string_view owner = call.owner.type.is_array() ? classfile::kObject : call.owner.name;
-  for (int n = 0; n < kMostSuperclasses && !classfile::is_of_the_runtime(owner); ++n) {
-    const auto c = classes.find(owner);
-    if (!c || c.value() == nullptr) break;
-    const auto* m =
-        programs::declared_method(*c.value(), std::string(call.name).append(call.descriptor));
-    if (m != nullptr && m->code) return {c.value(), m, 0, {}};
-    owner = c.value()->super_name.value_or(classfile::kObject);
-  }
-  return {};
-}
-
 ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<CodeLine>& stack,
                            std::string_view thrown) {
   ArgumentFlow flow;
@@ -261,7 +249,7 @@ ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<Code
                is_produced_by(o, Opcode::multianewarray);
       });
     }
-    programs::Parameters summands, containers;
+    analysis::Parameters summands, containers;
     for (const ValueOrigin& o : values) {
       containers |= o.element_of;
       summands |= o.summands;

@@ -48,7 +48,4 @@ ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<Code
 /// The instruction fails if its first operand is null.
 bool dereferences(classfile::Opcode op);
 
-/// Returns the method with code that a call names, if its class is not the JDK's. The result has no method otherwise.
-CodeLine callee_of(classfile::ClassPath& classes, const classfile::MethodRef& call);
-
 }  // namespace heapsum::check

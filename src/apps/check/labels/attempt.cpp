@@ -55,8 +55,8 @@ Hunted hunt_in(const programs::Target& target, const Attempt& attempt, Hunt hunt
       check_method(task, {attempt.java, attempt.patience, kLongestReplay, {}, &hunt}, {}, silent);
   const bool is_late = task.budget().is_late();
   return {
-      {.defects = defects_in(found.table.confirmed),
-       .unconfirmed = defects_in(found.table.unconfirmed),
+      {.defects = defects_in(found.table.confirmed()),
+       .unconfirmed = defects_in(found.table.unconfirmed()),
        .complete = found.ended - (hunt.is_driver ? found.returned_false : 0),
        .is_stopped = found.has_unexplored || is_late,
        .is_bounded = found.left_out_by().any(),
@@ -103,7 +103,7 @@ Attempted attempt_method(const Lowering& lowering, lower::Extent& extent, const 
   return all;
 }
 
-Attempted attempt_driver(const programs::Drivers& drivers, const programs::Driver& driver,
+Attempted attempt_driver(const drivers::Drivers& drivers, const drivers::Driver& driver,
                          const Attempt& attempt) {
   Attempt on_values = attempt;
   on_values.how.limits.symbolic_null = on_values.how.limits.symbolic_alias = false;
@@ -112,8 +112,8 @@ Attempted attempt_driver(const programs::Drivers& drivers, const programs::Drive
       [&] { return hunt_in(*drivers.target(driver), on_values, {.is_driver = true}).result; });
   for (report::Defect& d : all.defects) {
     const jvm::Draws draws = driver.draws_in(d.scenario);
-    d.scenario.statements = driver.java(draws, programs::Notation::statements);
-    d.made_by = driver.java(draws, programs::Notation::calls);
+    d.scenario.statements = driver.java(draws, drivers::Notation::statements);
+    d.made_by = driver.java(draws, drivers::Notation::calls);
   }
   return all;
 }

@@ -6,9 +6,9 @@
 #include <optional>
 #include <tuple>
 
+#include <heapsum/drivers/drivers.hpp>
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/lower/origin.hpp>
-#include <heapsum/programs/drivers.hpp>
 #include <heapsum/semantics/deferred.hpp>
 
 namespace heapsum::check {
@@ -27,7 +27,7 @@ semantics::Location object_of(const semantics::Config& c, const semantics::Throw
 }
 
 bool is_driver(std::string_view owner) {
-  return owner.substr(owner.rfind('/') + 1).starts_with(programs::kDriver);
+  return owner.substr(owner.rfind('/') + 1).starts_with(drivers::kDriver);
 }
 
 bool is_generated(const report::JavaView& java, const syntax::Method& m) {
@@ -40,8 +40,11 @@ bool is_plain(const report::JavaView& java, const semantics::InputHeap& input) {
   const syntax::Program& program = java.program();
   if (program.has_this() || is_driver(java.internal_name(program[program.entry].owner)))
     return false;
+  // The JDK's own methods get its objects with arbitrary private fields.
+  const bool is_in_jdk = classfile::is_of_the_runtime(java.names().entry_owner);
   for (std::size_t i = semantics::given_inputs(program); i < input.objects.size(); ++i) {
     const syntax::ClassId of = input.objects[i].of;
+    if (is_in_jdk && java.internal_name(of).starts_with("java/util/")) return false;
     if (!syntax::is_array(program, of) && !java.extends(of, "java/lang/Enum") &&
         !java.is_result_list(of) && !classfile::is_of_the_runtime(java.internal_name(of)))
       return false;
@@ -166,7 +169,8 @@ report::Cause cause_at(const report::JavaView& java, const semantics::InputHeap&
     if (is_generated(java, m)) continue;
     const std::string owner(java.internal_name(m.owner));
     const std::uint32_t line = program.source.place(program[active.at].where.begin).line;
-    cause.stack.push_back({owner, m.name, line, java.is_users(active.at)});
+    cause.stack.push_back(
+        {owner, m.name, line, java.is_users(active.at) && !owner.starts_with("heapsum/Lawful")});
     if (const auto at = java.names().instructions.find(active.at);
         at != java.names().instructions.end())
       cause.stack.back().instruction = at->second;

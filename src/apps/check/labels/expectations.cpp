@@ -5,8 +5,9 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/analysis/calls.hpp>
+#include <heapsum/analysis/data_flow.hpp>
 #include <heapsum/classfile/bytecode.hpp>
-#include <heapsum/programs/data_flow.hpp>
 
 #include "own_values.hpp"
 
@@ -40,7 +41,7 @@ bool is_left_to_setter(const ClassFile& c, const classfile::FieldRef& field) {
 bool is_tested(const ClassFile& c, std::string_view field) {
   return std::ranges::any_of(c.methods, [&](const Method& m) {
     if (!m.code) return false;
-    const programs::DataFlow flow(c, m);
+    const analysis::DataFlow flow(c, m);
     return std::ranges::any_of(m.code->instructions, [&](const Instruction& i) {
       if (i.opcode != Opcode::ifnull && i.opcode != Opcode::ifnonnull) return false;
       const Instruction* read = flow.operand(i, 0).producer;
@@ -72,22 +73,22 @@ bool expects_earlier_call(const ClassFile& c, const classfile::FieldRef& field) 
 
 /// What a method does with its array parameters.
 struct ArrayUses {
-  programs::Parameters on_line{}, measured{};
-  programs::Parameters relied_on{};  // written, or accessed more than once
-  programs::Parameters counted{};    // on the line, by a counter from a constant up to a parameter
+  analysis::Parameters on_line{}, measured{};
+  analysis::Parameters relied_on{};  // written, or accessed more than once
+  analysis::Parameters counted{};    // on the line, by a counter from a constant up to a parameter
   bool has_other_on_line = false;    // an array that is not a parameter
 };
 
-bool is_counter(const programs::ValueOrigin& index) {
+bool is_counter(const analysis::ValueOrigin& index) {
   return index.from.any() && index.producer != nullptr &&
          is_within(index.producer->opcode, Opcode::iconst_0, Opcode::iconst_5);
 }
 
 ArrayUses array_uses(const CodeLine& at) {
   const classfile::Code& code = *at.method->code;
-  const programs::DataFlow flow(*at.file, *at.method);
+  const analysis::DataFlow flow(*at.file, *at.method);
   ArrayUses uses;
-  programs::Parameters accessed;
+  analysis::Parameters accessed;
   for (const Instruction& i : code.instructions) {
     const bool is_store = is_within(i.opcode, Opcode::iastore, Opcode::sastore);
     const bool is_length = i.opcode == Opcode::arraylength;
@@ -114,8 +115,8 @@ bool all_take_arrays(const std::vector<CodeLine>& stack) {
 }
 
 /// The parameters with at least so many dimensions.
-programs::Parameters arrays_of(const Method& m, unsigned dimensions) {
-  programs::Parameters all;
+analysis::Parameters arrays_of(const Method& m, unsigned dimensions) {
+  analysis::Parameters all;
   for (std::size_t n = 0; n < std::min(m.type->parameters.size(), all.size()); ++n)
     all[n] = m.type->parameters[n].dimensions >= dimensions;
   return all;
@@ -123,8 +124,8 @@ programs::Parameters arrays_of(const Method& m, unsigned dimensions) {
 
 /// The method gets a matrix, and neither measures it nor allocates another.
 bool takes_matrix_unseen(const CodeLine& at) {
-  const programs::Parameters matrices = arrays_of(*at.method, 2);
-  const programs::DataFlow flow(*at.file, *at.method);
+  const analysis::Parameters matrices = arrays_of(*at.method, 2);
+  const analysis::DataFlow flow(*at.file, *at.method);
   return matrices.any() &&
          std::ranges::none_of(at.method->code->instructions, [&](const Instruction& i) {
            return i.opcode == Opcode::multianewarray ||
@@ -134,19 +135,20 @@ bool takes_matrix_unseen(const CodeLine& at) {
 }
 
 bool may_reject(classfile::ClassPath& classes, const classfile::MethodRef& call) {
-  const Method* m = callee_of(classes, call).method;
+  classfile::Hierarchy hierarchy(classes, analysis::no_built_in);
+  const auto callee = analysis::direct_target(hierarchy, call);
   return call.owner.name == "java/util/Objects" ||
-         (m != nullptr &&
-          std::ranges::count(m->code->instructions, Opcode::athrow, &Instruction::opcode) > 0);
+         (callee && std::ranges::count(callee->method->code->instructions, Opcode::athrow,
+                                       &Instruction::opcode) > 0);
 }
 
 /// The method has an array parameter that it does not measure. It does not throw, call a check or test a parameter's sign.
 bool trusts_arguments(classfile::ClassPath& classes, const CodeLine& at) {
-  const programs::DataFlow flow(*at.file, *at.method);
+  const analysis::DataFlow flow(*at.file, *at.method);
   const auto is_check = [&](const Instruction& i) {
     if (classfile::is_call(i.opcode)) return may_reject(classes, called(*at.file, i));
     if (i.opcode != Opcode::iflt && i.opcode != Opcode::ifge) return i.opcode == Opcode::athrow;
-    const programs::ValueOrigin number = flow.operand(i, 0);
+    const analysis::ValueOrigin number = flow.operand(i, 0);
     return number.parameter && !number.is_scaled;
   };
   return (arrays_of(*at.method, 1) & ~array_uses(at).measured).any() &&
@@ -155,7 +157,7 @@ bool trusts_arguments(classfile::ClassPath& classes, const CodeLine& at) {
 
 /// The failing instruction may have dereferenced what it read from a field that expects no such call.
 bool may_fail_on_other(const CodeLine& at) {
-  const programs::DataFlow flow(*at.file, *at.method);
+  const analysis::DataFlow flow(*at.file, *at.method);
   return at.callee.empty() && std::ranges::any_of(suspects_in(at), [&](const Instruction* i) {
            if (!dereferences(i->opcode)) return false;
            const Instruction* read =

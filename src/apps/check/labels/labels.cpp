@@ -9,6 +9,7 @@
 #include <optional>
 #include <utility>
 
+#include <heapsum/analysis/calls.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/lower/origin.hpp>
@@ -270,8 +271,9 @@ class Labeller::Rules {
                  called(c, i).name.starts_with("check"))
                return is("IndexOutOfBoundsException");
              if (called(c, i).type->returns) return false;
-             const CodeLine callee = callee_of(code_.classes(), called(c, i));
-             return callee.file != nullptr && throws_it(*callee.file, callee.method);
+             classfile::Hierarchy hierarchy(code_.classes(), analysis::no_built_in);
+             const auto callee = analysis::direct_target(hierarchy, called(c, i));
+             return callee && throws_it(*callee->owner->file, callee->method);
            });
   }
 

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/analysis/data_flow.hpp>
 #include <heapsum/classfile/bytecode.hpp>
-#include <heapsum/programs/data_flow.hpp>
 
 namespace heapsum::check {
 
@@ -45,11 +45,20 @@ bool is_store_to(const classfile::FieldRef& field, const ClassFile& in, const In
          field_of(in, i).descriptor == field.descriptor;
 }
 
-bool is_new_object(const programs::ValueOrigin& value) {
+bool is_new_object(const analysis::ValueOrigin& value) {
   if (value.producer == nullptr) return false;
   const Opcode op = value.producer->opcode;
   return is_within(op, Opcode::invokedynamic, Opcode::anewarray) || op == Opcode::multianewarray ||
          op == Opcode::ldc || op == Opcode::ldc_w;
+}
+
+bool refers_to_itself(classfile::ClassPath& classes, std::string_view descriptor) {
+  const ClassFile* c = descriptor.starts_with('L')
+                           ? file_or_null(classes, descriptor.substr(1, descriptor.size() - 2))
+                           : nullptr;
+  return c != nullptr && std::ranges::any_of(c->fields, [&](const classfile::Field& f) {
+           return f.descriptor == descriptor && f.signature.value_or("").starts_with('T');
+         });
 }
 
 /// The field is private, and gets nothing but null and objects that are allocated for it.
@@ -61,7 +70,7 @@ bool holds_only_new_objects(classfile::ClassPath& classes, const classfile::Fiel
   return !any_in_nest(
       classes, *owner, [&](const ClassFile& in, const Method& m, const Instruction& i) {
         if (!is_store_to(field, in, i)) return false;
-        const programs::ValueOrigin value = programs::DataFlow(in, m).operand(i, 0);
+        const analysis::ValueOrigin value = analysis::DataFlow(in, m).operand(i, 0);
         return !is_new_object(value) &&
                (value.producer == nullptr || value.producer->opcode != Opcode::aconst_null);
       });
@@ -84,7 +93,7 @@ bool may_clear(classfile::ClassPath& classes, const ClassFile& c,
                const classfile::FieldRef& field) {
   return any_in_nest(classes, c, [&](const ClassFile& in, const Method& m, const Instruction& i) {
     if (m.name == "<init>" || !is_store_to(field, in, i)) return false;
-    const programs::ValueOrigin value = programs::DataFlow(in, m).operand(i, 0);
+    const analysis::ValueOrigin value = analysis::DataFlow(in, m).operand(i, 0);
     if (value.parameter) return m.flags.is_private();
     const bool is_wrapped_argument = value.from.any() && value.producer != nullptr &&
                                      value.producer->opcode == Opcode::invokestatic &&
@@ -149,10 +158,16 @@ bool OwnValues::has_cast() const {
     return false;
   std::vector<const Instruction*> casts = suspects_in(at);
   std::erase_if(casts, [](const Instruction* i) { return i->opcode != Opcode::checkcast; });
-  const programs::DataFlow flow(*at.file, *at.method);
+  const analysis::DataFlow flow(*at.file, *at.method);
   return !casts.empty() && std::ranges::all_of(casts, [&](const Instruction* cast) {
     const Instruction* read = flow.operand(*cast, 0).producer;
-    return is_node(classfile::constant_of<classfile::ClassConstant>(*at.file, *cast).name) ||
+    const std::string_view name =
+        classfile::constant_of<classfile::ClassConstant>(*at.file, *cast).name;
+    // javac casts a link whose type is a variable, such as the `N next` of a generic node.
+    const bool is_link = read != nullptr && read->opcode == Opcode::getfield &&
+                         flow_.from_object == ArgumentFlow::Kind::none &&
+                         refers_to_itself(classes_, field_of(*at.file, *read).descriptor);
+    return is_link || is_node(name) ||
            (read != nullptr && read->opcode == Opcode::getfield &&
             holds_only_new_objects(classes_, field_of(*at.file, *read)));
   });

@@ -23,22 +23,24 @@ struct StateLimits {
 };
 constexpr StateLimits kBriefStates{1'000'000, 4'000'000, 5};
 constexpr StateLimits kAcceptedStates{20'000'000, ~Work{0}, 1};
-constexpr Work kWorkOfTrace = 300'000;
-constexpr std::uint32_t kUnwindOfTrace = 3 * closure::kNodes;
+
+bool is_in_unreached_state(const report::Defect& d) {
+  return d.cause && d.label == report::Label::unreached_state;
+}
 
 bool needs_states(const verdict::Confirmed& failure) {
-  return failure.defect.cause && failure.defect.label == report::Label::unreached_state;
+  return is_in_unreached_state(failure.defect);
 }
 
 bool has_open_label(const CheckedMethod& m) {
-  return std::ranges::any_of(m.table.confirmed, needs_states);
+  return std::ranges::any_of(m.table.confirmed(), needs_states);
 }
 
 /// The checked methods that run in the states of one class.
 struct Structure {
   std::string owner{};
   std::vector<std::pair<const classfile::Method*, verdict::Table*>> methods{};
-  std::set<std::string> libraries{};
+
   bool is_open = false;
 };
 
@@ -49,12 +51,8 @@ class BuiltStates {
       : outlines_(supply.outlines()),
         project_(*supply.list().project),
         settings_(settings),
-        attempt_{.deadline = end, .java = java, .patience = settings.how.budget.until(end)} {
-    attempt_.how.budget = settings.how.budget;
-    attempt_.how.budget.max_paths.reset();
-    attempt_.how.budget.max_work = attempt_.how.budget.work_share = kWorkOfTrace;
-    attempt_.how.limits.unwind = kUnwindOfTrace;
-  }
+        end_(end),
+        searcher_(supply.list(), settings, end, java) {}
 
   std::vector<Structure> structures(std::vector<CheckedMethod>& checked) {
     std::map<std::string, Structure> by_owner;
@@ -66,9 +64,7 @@ class BuiltStates {
           api_.hierarchy().method(names.entry_owner, names.entry_method, names.entry_descriptor);
       Structure& of = by_owner[closure::structure_of(api_, names.entry_owner)];
       of.methods.emplace_back(place ? place->method : nullptr, &checked[at].table);
-      if (!has_open_label(checked[at])) continue;
-      of.is_open = true;
-      of.libraries.merge(library_classes(project_, outline));
+      of.is_open |= has_open_label(checked[at]);
     }
     std::vector<Structure> all;
     for (auto& [owner, of] : by_owner)
@@ -79,19 +75,17 @@ class BuiltStates {
 
   /// Returns its work.
   Work search(const Structure& of, Work most) {
-    if (!project_.wanted().unknown.empty() || project_.subject(of.owner)->has_contracts()) {
+    if (!searcher_->applies_to(of.owner)) {
       for (const auto& [method, table] : of.methods)
-        if (settings_.accepted.calls && std::ranges::any_of(table->confirmed, needs_states))
+        if (settings_.accepted.calls && std::ranges::any_of(table->confirmed(), needs_states))
           table->add(verdict::Note{
               "--accept calls does not apply to a class with contracts, or with --unknown"});
       return 0;
     }
-    attempt_.is_library = [&of](const std::string& name) { return of.libraries.contains(name); };
+
     const closure::Request wanted = request(of, most);
     if (wanted.suspects.empty()) return 0;
-    const cage::Scratch folder = cage::temporary_folder();
-    const programs::Drivers drivers(api_, project_.place(), {}, folder.path());
-    const closure::Evidence found = closure::close(api_, drivers, wanted);
+    const closure::Evidence found = searcher_->search(wanted, end_);
     for (const auto& [method, table] : of.methods) {
       for (const closure::Reached& failure : found.failures)
         if (failure.confirmed) add_calls(failure, method, *table);
@@ -101,16 +95,14 @@ class BuiltStates {
   }
 
  private:
-  closure::Request request(const Structure& of, Work most) {
-    closure::Request all{.owner = of.owner,
-                         .most_work = most,
-                         .budget = attempt_.patience,
-                         .is_library = attempt_.is_library,
-                         .label = std::bind_front(&BuiltStates::label, this),
-                         .replay = std::bind_front(&BuiltStates::replayed, this)};
+  [[nodiscard]] closure::Request request(const Structure& of, Work most) const {
+    closure::Request all{
+        .owner = of.owner,
+        .most_work = most,
+        .aim = settings_.accepted.calls ? closure::Aim::suspects : closure::Aim::labels};
     for (const auto& [method, table] : of.methods) {
       all.methods.insert(method);
-      for (const verdict::Confirmed& failure : table->confirmed)
+      for (const verdict::Confirmed& failure : table->confirmed())
         if (needs_states(failure))
           all.suspects.insert(closure::site_of(*failure.defect.cause));
         else if (failure.defect.cause && failure.defect.label == report::Label::bug)
@@ -118,41 +110,6 @@ class BuiltStates {
     }
     for (const closure::Site& site : all.known) all.suspects.erase(site);
     return all;
-  }
-
-  /// Labels depend on the source, so this finds the one that the defects of paths have.
-  std::string source_of(const std::string& owner) {
-    if (!project_.is_single())
-      return std::filesystem::path(project_.root()) / project_.source_of(owner);
-    const classfile::ClassFile* c = api_.find(owner);
-    if (c == nullptr) return {};
-    report::CheckFindings in_file;
-    in_file.properties.emplace_back().where.file = c->source_file.value_or("");
-    const auto found = source_files(outlines_, in_file);
-    return found.empty() ? "" : found.begin()->second.path;
-  }
-
-  [[nodiscard]] report::Label label(const report::Cause& cause) const {
-    report::Defect d{};
-    d.cause = cause;
-    labeller_.label(d);
-    return d.label.value_or(report::Label::unreached_state);
-  }
-
-  /// A running JVM copies a folder only once, so each driver gets its own.
-  closure::Replayed replayed(const programs::Driver& driver, const closure::Site& site) {
-    const cage::Scratch& folder = folders_.emplace_back(cage::temporary_folder());
-    const programs::Drivers drivers(api_, project_.place(), {}, folder.path());
-    drivers.install(driver);
-    if (attempt_.java != nullptr) attempt_.java->use(drivers.class_path());
-    attempt_.is_wanted = [this, site](const report::Defect& d) {
-      return d.cause && closure::site_of(*d.cause) == site &&
-             label(*d.cause) == report::Label::unreached_state;
-    };
-    Attempted found = attempt_driver(drivers, driver, attempt_);
-    const auto at = std::ranges::find_if(found.defects, attempt_.is_wanted);
-    if (at == found.defects.end()) return {{}, found.work};
-    return {std::move(*at), found.work};
   }
 
   /// Odd calls show how a defect comes about, but do not make it a bug.
@@ -167,12 +124,10 @@ class BuiltStates {
       d.made_by = failure.confirmed->made_by;
     };
     bool is_listed = false;
-    for (verdict::Confirmed& known : table.confirmed) {
-      report::Defect& d = known.defect;
-      if (!d.cause || closure::site_of(*d.cause) != failure.site || d.where.text != bug.where.text)
-        continue;
+    for (report::Defect* d : table.defects()) {
+      if (!d->cause || !verdict::is_same_failure(*d, bug)) continue;
       is_listed = true;
-      if (failure.is_odd ? needs_states(known) : d.label != report::Label::bug) mark(d);
+      if (failure.is_odd ? is_in_unreached_state(*d) : d->label != report::Label::bug) mark(*d);
     }
     if (is_listed || failure.method != method || failure.is_odd ||
         settings_.ignored.contains(bug.kind) || !settings_.admits_all_calls ||
@@ -191,9 +146,9 @@ class BuiltStates {
     const bool may_fold = settings_.accepted.calls || project_.wanted().assumed.empty();
     std::vector<closure::Site> sites;
     std::set<verdict::FindingKey> findings;
-    for (verdict::Confirmed& failure : table.confirmed) {
-      if (!needs_states(failure)) continue;
-      report::Defect& d = failure.defect;
+    for (report::Defect* failure : table.defects()) {
+      report::Defect& d = *failure;
+      if (!is_in_unreached_state(d)) continue;
       sites.push_back(closure::site_of(*d.cause));
       d.is_outside_states = may_fold && found.is_outside(sites.back());
       findings.insert(verdict::key_of(d.kind, d.where));
@@ -216,14 +171,27 @@ class BuiltStates {
   const programs::Targets& outlines_;
   const programs::Project& project_;
   const Settings& settings_;
-  Attempt attempt_;
-  programs::Api api_{project_.class_path(), {}, programs::Access::package};
-  Labeller labeller_{project_.class_path(), std::bind_front(&BuiltStates::source_of, this),
-                     project_.wanted().encoding};
-  std::vector<cage::Scratch> folders_{};
+  task::Deadline end_;
+  CheckSearcher searcher_;
+  programs::Api& api_ = searcher_->api();
 };
 
 }  // namespace
+
+CheckSearcher::CheckSearcher(const programs::TargetList& list, const Settings& settings,
+                             task::Deadline end, jvm::Machine* java)
+    : labeller_(
+          list.project->class_path(),
+          [&list](const std::string& owner) { return source_path(list, owner); },
+          list.project->wanted().encoding),
+      searcher_(*list.project, labeller_, programs::Access::package,
+                {.how = {.budget = settings.how.budget},
+                 .deadline = end,
+                 .java = java,
+                 .patience = settings.how.budget.until(end),
+                 .is_library = [&list](const std::string& name) {
+                   return is_library_class(list, name);
+                 }}) {}
 
 double seconds_before_states(const Settings& settings) {
   constexpr double kShareOfOthers = 0.6;

@@ -24,7 +24,7 @@ task::Rung with_half_the_time(task::Rung rung) {
 /// With more work, the search would have come to the same result.
 bool had_enough_work(const CheckedMethod& brief) {
   return brief.work < kWorkOfBriefSearch && !brief.is_out_of_work && !brief.needs_code &&
-         brief.table.unconfirmed.empty() &&
+         brief.table.unconfirmed().empty() &&
          !brief.table.open().gaps.contains(report::Gap::Kind::undecided);
 }
 
@@ -39,9 +39,9 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
   // A program with more code follows, and replaces this one.
   if (searched.needs_code && !searched.is_late && !searched.is_out_of_work) return;
   if (!beyond.rounds || !open.has_gap_of_search() || open.gaps.contains(unexplored) ||
-      !table.unconfirmed.empty())
+      !table.unconfirmed().empty())
     return;
-  reporter.doing("induction on " + table.search.value().row.entry);
+  reporter.doing("induction on " + table.search().value().row.entry);
   searched.shown = beyond.shown;
   if (!searched.has_unexplored && open.gaps.contains(arrays) &&
       open.gaps.size() == 1 + open.gaps.count(limit)) {
@@ -91,7 +91,7 @@ CheckedMethod Analyses::first_attempt(std::size_t at, const task::Rung& rung, Be
 
   // Once every property fails, a proof can change only the exit code beside excused defects.
   const bool is_lost =
-      m.has_defect() && m.table.search.value().properties.empty() && !settings_.failing;
+      m.has_defect() && m.table.search().value().properties.empty() && !settings_.failing;
   const Proofs::Found& proof = proofs_.of(at, is_whole ? rung : with_half_the_time(rung),
                                           is_lost ? Effort::brief : Effort::full);
   add_proof(at, proof, m);
@@ -122,7 +122,7 @@ bool Analyses::is_done(const verdict::Table& table) const {
     return !d.cause || (!settings_.failing && d.cause->null_arguments.empty() &&
                         (open.rests_on_models || !d.thrown_at));
   };
-  return open.is_proved && std::ranges::all_of(table.confirmed, is_final);
+  return open.is_proved && std::ranges::all_of(table.confirmed(), is_final);
 }
 
 }  // namespace heapsum::check

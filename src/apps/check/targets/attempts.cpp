@@ -33,7 +33,7 @@ void go_on_with(CheckedMethod later, CheckedMethod& kept) {
   using enum report::Gap::Kind;
   const auto gaps = later.table.open().gaps;
   const bool has_doubt = gaps.contains(stub) || gaps.contains(missing_input) ||
-                         later.table.confirmed.size() > kept.table.confirmed.size();
+                         later.table.confirmed().size() > kept.table.confirmed().size();
   if (later.is_late && !gaps.empty() && !has_doubt && kept.table.open().gaps.empty())
     return kept.table.inherit(std::move(later.table), new_defects);
   later.table.inherit(std::move(kept.table), later.is_stopped() ? all_failures : new_defects);
@@ -92,7 +92,7 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
                                     served.last.error().substr(0, served.last.error().find('\n')))},
                best);
   if (is_late || served.is_late) {
-    if (!best.table.search && !best.has_defect()) best = not_begun(at);
+    if (!best.table.search() && !best.has_defect()) best = not_begun(at);
     best.has_unexplored = best.is_late = true;
   }
   return best;
@@ -124,18 +124,17 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
   CheckedMethod checked;
   try {
     checked = check_method(task, java, beyond, reporter_);
-    announce(at, target, defects_in(checked.table.confirmed));
+    announce(at, target, defects_in(checked.table.confirmed()));
     add_proofs_of_searched(task, beyond, induction, reporter_, checked);
   } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
     go_on_with({verdict::unexplored(report::DescribedPlaces(target.program, target.java).entry(),
                                     "memory ran out, and nothing is known of the method")},
                checked);
     checked.table.inherit(std::move(early), verdict::Table::Inherited::new_defects);
-    checked.table.search.value().row.options = task::shown_options(task);
+    checked.table.options() = task::shown_options(task);
   }
   // A brief try has a deadline even where the check has none.
-  if (auto& search = checked.table.search; search && !end_)
-    search->row.options.timeout_seconds = {};
+  if (checked.table.search() && !end_) checked.table.options().timeout_seconds = {};
   return checked;
 }
 

@@ -9,6 +9,8 @@
 #include "../java/reached.hpp"
 #include "../made.hpp"
 
+#include <heapsum/verdict/findings.hpp>
+
 namespace heapsum::check {
 
 namespace {
@@ -52,7 +54,8 @@ void Interim::add_reached(std::size_t at, std::vector<report::Defect> bugs) {
   for (report::Defect& d : bugs) {
     if (d.where.text.empty()) d.where.text = "this line";
     d.entry = list_.methods[at].shown();
-    if (list_.is_project()) d.where.file = list_.project->source_of(failing_class(*d.cause));
+    if (list_.is_project())
+      d.where.file = list_.project->source_of(verdict::failing_class(*d.cause));
   }
   pass_on(std::move(bugs), {.file = list_.file, .java = list_.java});
 }

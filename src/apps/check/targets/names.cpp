@@ -92,6 +92,10 @@ Complaints complaints(programs::TargetList& targets, const programs::Wanted& wan
   if (settings.calls && !targets.java)
     return {.of_settings =
                 "heapsum: error: --calls: it is for Java, because Javalite has no constructors\n"};
+  if (settings.has_built_inputs && !targets.java)
+    return {.of_settings =
+                "heapsum: error: --inputs built: it is for Java, because Javalite has no "
+                "constructors\n"};
   const task::Limits& limits = settings.how.limits;
   if (targets.is_project()) return {.warnings = warnings_about(*targets.project, wanted, limits)};
   if (wanted.assumed.empty() && wanted.unknown.empty() && wanted.regions.empty() &&

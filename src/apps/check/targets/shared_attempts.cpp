@@ -50,15 +50,16 @@ CheckedMethod SharedAttempts::attempt(std::size_t at, const task::Settings& how,
   if (job_ == nullptr) return std::move(reply.checked);
   targets_.adopt(at, std::move(reply.note));
   // A checkpoint may come from a run with other limits.
-  if (auto& search = reply.checked.table.search; search && !search->row.options.mode.empty()) {
-    report::Options& shown = search->row.options;
+  if (verdict::Table& table = reply.checked.table;
+      table.search() && !table.options().mode.empty()) {
+    report::Options& shown = table.options();
     const double seconds = how.budget.timeout_seconds;
     shown.timeout_seconds = seconds > 0 && deadline ? std::optional(seconds) : std::nullopt;
     shown.max_memory_bytes = how.budget.max_memory_bytes;
   }
   const std::vector<programs::Target>& outlines = targets_.outlines().methods;
   here_.announce(at, at < outlines.size() ? outlines[at] : programs::Target{},
-                 defects_in(reply.checked.table.confirmed));
+                 defects_in(reply.checked.table.confirmed()));
   return std::move(reply.checked);
 }
 

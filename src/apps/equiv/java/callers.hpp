@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The methods that may run changed code, by class hierarchy analysis over both versions.
-// The JDK may call them back, unless it gets only the values of callbacks.hpp.
+// The methods that may run changed code, by the call graphs of both versions.
 #pragma once
 
-#include <cstdint>
+#include <functional>
 #include <set>
 #include <string>
 
@@ -19,14 +18,16 @@ struct Affected {
   bool is_called_back = false;  // code outside the versions may call one of them
 };
 
-/// The methods that count as callers of an override that the JDK can call. If all effects are compared, a difference shows in the
-/// row of the override itself. Otherwise any method may be the one that turns a hidden effect into a result.
-enum class CalledBack : std::uint8_t { near_its_class, anywhere };
+struct Spreading {
+  /// A change does not get past these methods, which are the same for every caller.
+  std::set<MemberName> proved{};
+  /// A row compares all effects of this callback, so only the methods that its objects flow to need rows too. Otherwise each
+  /// method that may run it could turn a hidden effect into a result. If this is empty, it holds for all.
+  std::function<bool(const MemberName&)> shows_by_itself{};
+};
 
-/// A change does not get past a method that is `proved` to be the same for every caller.
 Affected affected_by(const std::set<MemberName>& changed, const ClassFiles& files,
-                     const std::set<MemberName>& proved = {},
-                     CalledBack called_back = CalledBack::near_its_class);
+                     const Spreading& how = {});
 
 /// Returns the supertypes whose method it overrides.
 std::set<std::string> overridden_in(JavaVersion& version, const MemberName& method);

@@ -14,7 +14,7 @@ namespace {
 constexpr std::size_t kMostSequences = 500, kMostListed = 20'000;
 
 /// A driver is a class of Java 5, which cannot call a static method of an interface.
-bool is_callable_in_both(const ClassFiles& files, const programs::Step& step) {
+bool is_callable_in_both(const ClassFiles& files, const drivers::Step& step) {
   const MemberName& m = step.member;
   if (step.opcode == classfile::Opcode::getstatic) {
     const auto now = files.after->hierarchy.field(m.owner, m.name, m.descriptor);
@@ -37,9 +37,9 @@ bool takes_shared_types(const Changes& changes, const MemberName& member,
   });
 }
 
-bool is_wished(const programs::Sequence& sequence, const CallsWish& wish) {
+bool is_wished(const drivers::Sequence& sequence, const CallsWish& wish) {
   const MemberName& m = wish.method;
-  const auto is_it = [&](const programs::Step& step) {
+  const auto is_it = [&](const drivers::Step& step) {
     return step.member.name == m.name && step.member.descriptor == m.descriptor;
   };
   if (wish.part == CallsWish::Part::all || (m.name == "<init>" && m.owner != wish.of)) return true;
@@ -57,7 +57,7 @@ Subject sequences_of(const CalledVersions& versions, const CallsWish& wish, std:
   subject.bound = fmt::format(
       "{} only a constructor and up to {} calls were compared (--calls)",
       wish.part == CallsWish::Part::all ? "its fields differ, so" : "for such objects,", calls);
-  const auto is_usable = [&](const programs::Step& step) {
+  const auto is_usable = [&](const drivers::Step& step) {
     if (!is_callable_in_both(versions.files, step)) return false;
     const bool fits = takes_shared_types(versions.merged.changes, step.member, of);
     if (!fits && step.member.owner == of && step.opcode != classfile::Opcode::invokestatic &&
@@ -66,10 +66,10 @@ Subject sequences_of(const CalledVersions& versions, const CallsWish& wish, std:
                                 " takes an object whose fields differ, so it was not called");
     return fits;
   };
-  std::vector<programs::Sequence> all =
-      programs::call_sequences(versions.api, {of, calls, kMostListed, is_usable});
+  std::vector<drivers::Sequence> all =
+      drivers::call_sequences(versions.api, {of, calls, kMostListed, is_usable});
   const std::size_t listed = all.size();
-  std::erase_if(all, [&](const programs::Sequence& s) { return !is_wished(s, wish); });
+  std::erase_if(all, [&](const drivers::Sequence& s) { return !is_wished(s, wish); });
   if (all.empty())
     subject.reasons.emplace_back(
         listed > 0 ? "no call sequence runs it"
@@ -79,10 +79,10 @@ Subject sequences_of(const CalledVersions& versions, const CallsWish& wish, std:
     subject.reasons.push_back(
         fmt::format("only the first {} call sequences were compared", all.size()));
   }
-  if (std::ranges::any_of(all, [](const programs::Sequence& s) { return s.creation.size() > 1; }))
+  if (std::ranges::any_of(all, [](const drivers::Sequence& s) { return s.creation.size() > 1; }))
     subject.reasons.emplace_back(
         "another object creates it, and no other method of that one was called");
-  for (const programs::Sequence& sequence : all)
+  for (const drivers::Sequence& sequence : all)
     subject.cases.emplace_back(
         [&merged = versions.merged, wish, sequence](const PairWish& of_pair) {
           return java_pair(merged,

@@ -7,16 +7,16 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/calls/readings.hpp>
-#include <heapsum/programs/simpler_draws.hpp>
+#include <heapsum/drivers/simpler_draws.hpp>
 
 namespace heapsum::equiv {
 
 namespace {
 
+using drivers::JavaStatement;
+using drivers::Role;
 using jvm::Reading;
 using jvm::Seen;
-using programs::JavaStatement;
-using programs::Role;
 
 constexpr int kMostShortenings = 5;
 constexpr std::size_t kMostRedraws = 80;
@@ -38,6 +38,7 @@ struct CallEnd {
 
   [[nodiscard]] std::string outcome() const {
     if (kind == Kind::without_value) return "returns";
+    if (kind == Kind::thrown && text == "-") return kDoesNotEnd;
     return (kind == Kind::thrown ? "throws " : "returns ") + text;
   }
 };
@@ -52,7 +53,7 @@ CallEnd end_of_reading(const Seen& seen, const calls::Sequence& sequence) {
     case Seen::kObject:
     case Reading::kEntered: return {object, "an object"};
     case Reading::kSame: return {shared, "the object at " + calls::in_java(text, sequence)};
-    case Reading::kThrown: return {thrown, text};
+    case Reading::kThrown: return {thrown, text.substr(text.find_last_of(".$") + 1)};
     case Reading::kOrdered: return {ordered, text, seen.value.bits};
     case Reading::kUnordered: return {unordered, text, seen.value.bits};
     case Seen::kText:
@@ -201,6 +202,24 @@ std::pair<bool, bool> failures_of(const DifferingCalls& calls) {
 
 }  // namespace
 
+std::optional<report::VersionDifference> last_difference(const calls::Sequence& walk,
+                                                         const jvm::TestRun& was,
+                                                         const jvm::TestRun& now) {
+  const std::size_t calls = walk.statements.size();
+  if (was.seen.size() != calls || now.seen.size() != calls) return {};
+  const CallEnd before = end_of_reading(was.seen.back(), walk),
+                after = end_of_reading(now.seen.back(), walk);
+  if (!are_different(before, after)) return {};
+  std::vector<std::string> lines;
+  for (const JavaStatement& s : walk.statements) {
+    const bool is_caught =
+        lines.size() + 1 < calls && was.seen[lines.size()].kind == Reading::kThrown;
+    lines.push_back(is_caught ? fmt::format("try {{ {}; }} catch (Throwable ignored) {{}}", s.text)
+                              : s.text);
+  }
+  return shown_difference(lines, before, after);
+}
+
 std::vector<DifferingCalls> TwoPools::suspects(const std::vector<calls::Sequence>& all) {
   const calls::Runs was = before_.run(all, patience_), now = after_.run(all, patience_);
   std::vector<DifferingCalls> found;
@@ -253,9 +272,9 @@ std::optional<DifferingCalls> TwoPools::confirmed(const DifferingCalls& suspect,
 /// Loading the classes anew is costly, so it tries each change alone in one batch, and the good ones together in a second.
 std::optional<DifferingCalls> TwoPools::shorter(const DifferingCalls& known,
                                                 const calls::Pool& planner) {
-  const auto differing = [&](const std::vector<programs::DriverWish>& wishes) {
+  const auto differing = [&](const std::vector<drivers::DriverWish>& wishes) {
     std::vector<calls::Sequence> batch;
-    for (const programs::DriverWish& wish : wishes)
+    for (const drivers::DriverWish& wish : wishes)
       if (auto sequence = planner.sequence_of(wish)) batch.push_back(*std::move(sequence));
     std::vector<DifferingCalls> found = suspects(batch);
     std::erase_if(found, [&](const DifferingCalls& one) {
@@ -264,9 +283,9 @@ std::optional<DifferingCalls> TwoPools::shorter(const DifferingCalls& known,
     });
     return found;
   };
-  const programs::DriverWish& given = known.sequence.wish;
-  std::vector<programs::DriverWish> wishes;
-  for (const auto& [slot, draw] : programs::simpler_draws(known.sequence.driver, given.given))
+  const drivers::DriverWish& given = known.sequence.wish;
+  std::vector<drivers::DriverWish> wishes;
+  for (const auto& [slot, draw] : drivers::simpler_draws(known.sequence.driver, given.given))
     if (wishes.size() < kMostRedraws) wishes.emplace_back(given).given[slot] = draw;
   const std::vector<DifferingCalls> alone = differing(wishes);
   if (alone.empty()) return {};
@@ -274,7 +293,7 @@ std::optional<DifferingCalls> TwoPools::shorter(const DifferingCalls& known,
   for (const DifferingCalls& one : alone)
     for (const auto& [slot, draw] : one.sequence.wish.given)
       if (draw != given.given.at(slot) && wishes.back().given.at(slot) == given.given.at(slot)) {
-        programs::DriverWish more = wishes.back();
+        drivers::DriverWish more = wishes.back();
         more.given[slot] = draw;
         wishes.push_back(std::move(more));
       }

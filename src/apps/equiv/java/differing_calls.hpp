@@ -19,6 +19,13 @@ struct DifferingCalls {
       accessors{};  // the last lines of the difference, if it lies inside that result
 };
 
+inline constexpr const char* kDoesNotEnd = "does not end";
+
+/// Returns the difference in the last call of a walk, if it has one.
+std::optional<report::VersionDifference> last_difference(const calls::Sequence& walk,
+                                                         const jvm::TestRun& was,
+                                                         const jvm::TestRun& now);
+
 /// The private state of the objects that a limit kept the calls from reading.
 enum class Unread : std::uint8_t { alike, may_differ };
 

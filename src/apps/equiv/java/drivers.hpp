@@ -6,14 +6,14 @@
 #include <string>
 #include <vector>
 
-#include <heapsum/programs/sequence_driver.hpp>
+#include <heapsum/drivers/sequence_driver.hpp>
 
 #include "bytecode/writer.hpp"
 
 namespace heapsum::equiv {
 
-using Driver = programs::DriverClass;
-using programs::short_name;
+using Driver = drivers::DriverClass;
+using drivers::short_name;
 
 /// The constructor of a subclass, which only calls that of the abstract class.
 Driver subclass_driver(const MemberName& constructor);

@@ -3,7 +3,6 @@
 // objects from elsewhere, the only receivers are the objects that it allocates, also for the callbacks of the JDK.
 #pragma once
 
-#include <optional>
 #include <set>
 #include <string>
 
@@ -11,8 +10,8 @@
 
 namespace heapsum::equiv {
 
-/// Returns the methods of the program that the class's initializer may run, with itself but without the initializers of its
-/// supertypes. Returns nothing if it may get other objects, or if it has a lambda.
-std::optional<std::set<MemberName>> run_by_initializer(JavaVersion& version, const std::string& of);
+/// The class's initializer is one of the methods or may run one. The initializers of its superclasses do not count.
+bool initializer_may_run(JavaVersion& version, const std::string& of,
+                         const std::set<MemberName>& methods);
 
 }  // namespace heapsum::equiv

@@ -11,6 +11,7 @@
 #include "calls.hpp"
 #include "edits/lockstep.hpp"
 #include "entries.hpp"
+#include "ledger/audit.hpp"
 #include "ledger/declarations.hpp"
 #include "ledger/scope.hpp"
 #include "pairs.hpp"
@@ -50,9 +51,12 @@ class JavaVersions : public Versions {
     merged_.classes = std::make_shared<classfile::ClassPath>(std::move(path).value());
     merged_.names.assign(files_.names.begin(), files_.names.end());
     merged_.subtypes = files_.below;
-    const bool shows_all_effects = ignored.empty() && compared != Compared::result;
-    affected_ = affected_by(merged_.changes.methods, files_, {},
-                            shows_all_effects ? CalledBack::near_its_class : CalledBack::anywhere);
+    shows_all_effects_ = ignored.empty() && compared != Compared::result;
+    scope_ = compared_classes(files_);
+    const auto shows_by_itself = [&](const MemberName& m) {
+      return shows_all_effects_ && scope_.objects.contains(m.owner);
+    };
+    affected_ = affected_by(merged_.changes.methods, files_, {.shows_by_itself = shows_by_itself});
     for (const auto& [of, name] : merged_.changes.unread)
       unread_fields.insert(
           fmt::format("{}.{}", classfile::java_name(of), name.substr(0, name.find("$new"))));
@@ -65,7 +69,6 @@ class JavaVersions : public Versions {
     add_notes();
     for (const MemberName& entry : entries_) add_subject(entry);
     if (entries_.empty()) {
-      scope_ = compared_classes(files_);
       add_uncomparable();
       list_changed(affected_);
       for (const MemberName& method : affected_.methods) consider(method);
@@ -89,7 +92,7 @@ class JavaVersions : public Versions {
         same.insert(*subjects[n].method);
         decided.insert(subjects[n].name);
       }
-    const Affected open = affected_by(edits_, files_, same);
+    const Affected open = affected_by(edits_, files_, {same});
     if (open.is_called_back || !open.of_lambdas.empty()) return {};  // their callers are not known
     std::set<std::size_t> all;
     for (std::size_t n = 0; n < subjects.size(); ++n)
@@ -98,6 +101,18 @@ class JavaVersions : public Versions {
                                               subjects[n].reasons.empty())
         all.insert(n);
     return all;
+  }
+
+  std::vector<std::string> omissions(const std::set<std::string>& trusted) override {
+    Audited all{.removed_fields = merged_.changes.unread, .trusted = trusted};
+    for (const MemberName& m : edits_)
+      if (changed.contains(merged_.changed.at(m))) all.edits.insert(m);
+    for (const classfile::MethodPlace& m : files_.after->calls->methods())
+      if (const MemberName name = name_of_method(m); !shows_all_effects_ &&
+                                                     !affected_.methods.contains(name) &&
+                                                     m.method->name != "<clinit>" && counts(name))
+        all.without_row.push_back(m);
+    return omissions_of(files_, all);
   }
 
   [[nodiscard]] bool has_field(const std::string& name) const override {
@@ -387,6 +402,7 @@ class JavaVersions : public Versions {
   MergedClasses merged_{};
   ComparedClasses scope_{};
   Affected affected_{};
+  bool shows_all_effects_ = true;
   std::set<MemberName>
       edits_{};  // the changed methods that may make a difference by their own code
   std::vector<MemberName> entries_{};  // of --entry

@@ -8,6 +8,7 @@
 #include <heapsum/lower/store.hpp>
 
 #include "differing_calls.hpp"
+#include "walked.hpp"
 
 namespace heapsum::equiv {
 
@@ -17,15 +18,9 @@ namespace {
 constexpr std::size_t kSpareOfBrief = 12, kSpareOfThorough = 30;
 constexpr task::Work kLongestRoundOfAll = 30'000;
 constexpr task::Work kWorkOfPool = 10'000'000;
-constexpr int kPartForPool = 3;                                       // of the limits
-constexpr int kMostSuspects = 3;                                      // of one method and search
-constexpr task::Work kLeastOfReader = 2'000, kMostOfReader = 15'000;  // in one round
-constexpr auto kReadingRounds = std::to_array<calls::Round>({
-    {calls::Input::concrete, calls::Takes::unsettled, 0, 2},
-    {calls::Input::concrete, calls::Takes::unsettled, 0, 4},
-    {calls::Input::concrete, calls::Takes::unsettled, 0, 2, true},
-    {calls::Input::concrete, calls::Takes::unsettled, 0, 8},
-});
+constexpr int kPartForPool = 3;   // of the limits
+constexpr int kMostSuspects = 3;  // of one method and search
+constexpr task::Work kWorkOfWalks = 4'000'000;
 
 /// One version, whose constants and branches guide the values.
 struct VersionPool {
@@ -98,29 +93,16 @@ bool has_call_of(const std::string& line, const programs::Entry& entry) {
 }
 
 bool is_in_setup(const programs::Entry& entry, const calls::Sequence& sequence) {
-  return std::ranges::any_of(sequence.statements, [&](const programs::JavaStatement& s) {
-    return s.role == programs::Role::setup && has_call_of(s.text, entry);
+  return std::ranges::any_of(sequence.statements, [&](const drivers::JavaStatement& s) {
+    return s.role == drivers::Role::setup && has_call_of(s.text, entry);
   });
-}
-
-/// Returns the methods that take an object of the class or of a nested one. Those with a result come first.
-std::vector<programs::Entry> readers_in(programs::Api& api, const std::string& of_class) {
-  std::vector<programs::Entry> all = calls::entries_of(api, of_class);
-  std::erase_if(all, [&](const programs::Entry& e) {
-    const classfile::Method* m = programs::declared_method(*api.find(e.owner), e.method);
-    return m != nullptr && (m->flags.is_static() || m->name == "<init>") &&
-           e.method.find("L" + of_class) > e.method.find(')');
-  });
-  std::ranges::stable_partition(all,
-                                [](const programs::Entry& e) { return !e.method.ends_with(")V"); });
-  return all;
 }
 
 class PooledComparison {
  public:
-  PooledComparison(const std::vector<Subject>& subjects, VersionPool& before, VersionPool& after,
+  PooledComparison(const Versions& versions, VersionPool& before, VersionPool& after,
                    const Settings& settings, calls::Hints hints, Pooled known)
-      : subjects_(subjects),
+      : versions_(versions),
         before_(before),
         after_(after),
         settings_(settings),
@@ -133,8 +115,9 @@ class PooledComparison {
     left_ = std::min(kWorkOfPool, settings.how.budget.work().value_or(part * kWorkOfPool) / part);
   }
 
-  /// The cheap rounds come first for all classes. In each pass, the classes with an edited method come first.
-  Pooled differences() && {
+  /// Walks come first, and then the cheap rounds for all classes. In each pass, the classes with an edited method come first.
+  Pooled differences(OnPooled on_progress) && {
+    on_progress_ = std::move(on_progress);
     std::map<std::string, std::vector<CalledSubject>> by_class;
     for (std::size_t n = 0; n < subjects_.size(); ++n)
       if (const Subject& s = subjects_[n]; s.method && s.role != Subject::Role::lemma)
@@ -146,13 +129,11 @@ class PooledComparison {
     std::ranges::stable_partition(classes, [](const ClassToCall& one) {
       return !one.second.empty() && one.second[0].role == Subject::Role::edited;
     });
-    const task::Work for_readers = left_ / 2;
+    if (found_.may_walk) walk(classes);
     for (const Pass pass : {Pass::brief, Pass::thorough})
       for (const ClassToCall& one : classes)
         for (VersionPool* guide : {&before_, &after_})
           if (pass == Pass::brief || !is_hinted()) search(one, pass, guide->pool);
-    left_ = std::max(left_, for_readers);
-    for (const ClassToCall& one : classes) search_readers(one);
     return std::move(found_);
   }
 
@@ -242,29 +223,22 @@ class PooledComparison {
     examine_pool(guide, entries, methods);
   }
 
-  /// Where a method leaves other objects and no observer shows it, the other methods of its class are called after it.
-  void search_readers(const ClassToCall& of_class) {
+  void walk(const std::vector<ClassToCall>& classes) {
     const Budget all = settings_.how.budget.until(end_);
-    const Budget half = end_ ? all.within((*end_ - task::Clock::now()) / 2) : all;
-    std::vector<CalledSubject> methods = of_class.second;
-    std::erase_if(methods, [&](const CalledSubject& m) {
-      return found_.by_subject.contains(m.subject) || !m.goal.empty() || !changes_state(m.entry);
-    });
-    if (methods.empty() || is_over(all)) return;
-    before_.pool.turn_to(of_class.first);
-    after_.pool.turn_to(of_class.first);
-    const std::vector<programs::Entry> readers = readers_in(before_.api, of_class.first);
-    const task::Work work = std::clamp<task::Work>(
-        left_ / (kReadingRounds.size() * readers.size() + 1), kLeastOfReader, kMostOfReader);
-    for (calls::Round round : kReadingRounds) {
-      round.work = work;
-      for (const programs::Entry& reader : readers)
-        if (!is_over(half))
-          left_ -= std::min(
-              left_,
-              before_.pool.extend(reader, round, {.rival = &after_.pool, .hints = hints_}, half));
-    }
-    examine_pool(before_.pool, readers, methods);
+    const auto add = [&](std::size_t subject, ShownByCalls calls) {
+      if (!would_improve({subject}, {false, calls.difference.is_likely_fix})) return;
+      found_.by_subject[subject] = std::move(calls);
+      on_progress_(found_);
+    };
+    std::vector<std::string> open;
+    for (const auto& [name, methods] : classes)
+      if (methods.empty() || std::ranges::any_of(methods, [&](const CalledSubject& m) {
+            return would_improve(m, {});
+          }))
+        open.push_back(name);
+    walk_both({versions_, settings_, before_.api, before_.pool, after_.pool, hints_, add}, open,
+              std::min(is_hinted() ? kWorkOfWalks / 4 : kWorkOfWalks, left_ / 2),
+              end_ ? all.within((*end_ - task::Clock::now()) / 2) : all);
   }
 
   void examine_pool(const calls::Pool& guide, const std::vector<programs::Entry>& entries,
@@ -280,6 +254,7 @@ class PooledComparison {
       examine(m, suspects, both, guide);
       note_unread(m, both);
     }
+    on_progress_(found_);
   }
 
   void note_unread(const CalledSubject& method, TwoPools& both) {
@@ -336,7 +311,8 @@ class PooledComparison {
     }
   }
 
-  const std::vector<Subject>& subjects_;
+  const Versions& versions_;
+  const std::vector<Subject>& subjects_ = versions_.subjects;
   VersionPool &before_, &after_;
   const Settings& settings_;
   calls::Hints hints_;
@@ -344,12 +320,13 @@ class PooledComparison {
   std::map<programs::Entry, calls::Divergence> divergences_{};
   task::Deadline end_{};
   task::Work left_ = 0;
+  OnPooled on_progress_{};
 };
 
 }  // namespace
 
 Pooled pooled_differences(const Versions& versions, const Sources& sources,
-                          const Settings& settings) {
+                          const Settings& settings, const OnPooled& on_progress) {
   // Observers show fields, also those that are not to be compared.
   const bool is_unrestricted =
       settings.admits_all_calls && settings.ignored.empty() && settings.compared == Compared::all;
@@ -362,8 +339,10 @@ Pooled pooled_differences(const Versions& versions, const Sources& sources,
   if (!before || !after) return {};
   // The calls that build an input run other methods than that of --entry.
   const Pooled none{.are_all_counted = is_unrestricted && sources.before.entry.empty(),
-                    .has_run = true};
-  return PooledComparison(versions.subjects, *before, *after, settings, {}, none).differences();
+                    .has_run = true,
+                    .may_walk = settings.ignored.empty() && settings.compared == Compared::all &&
+                                sources.before.assumed.empty() && sources.before.unknown.empty()};
+  return PooledComparison(versions, *before, *after, settings, {}, none).differences(on_progress);
 }
 
 Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Versions& versions,
@@ -374,8 +353,8 @@ Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Ve
   const auto before = VersionPool::open(*versions.java_before, versions, settings.trust);
   const auto after = VersionPool::open(*versions.java_after, versions, settings.trust);
   if (!before || !after) return known;
-  return PooledComparison(versions.subjects, *before, *after, settings, hints, std::move(known))
-      .differences();
+  return PooledComparison(versions, *before, *after, settings, hints, std::move(known))
+      .differences([](const Pooled&) {});
 }
 
 }  // namespace heapsum::equiv

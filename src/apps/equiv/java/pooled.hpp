@@ -20,6 +20,8 @@ struct ShownByCalls {
   std::optional<std::size_t> observer{};
   bool is_own =
       false;  // the subject is the last call, and has differed on an input that both versions built alike
+  std::vector<std::size_t>
+      other_suspects{};  // the further subjects that a walk runs, the likeliest first
 };
 
 struct Pooled {
@@ -27,12 +29,15 @@ struct Pooled {
   /// No option rules out any of them. Otherwise they only confirm the differences that the solver finds.
   bool are_all_counted = false;
   bool has_run = false;
+  bool may_walk = false;
   std::map<std::size_t, Unread> unread{};  // by subject
 };
 
-/// It takes up to a third of the timeout.
+using OnPooled = std::function<void(const Pooled&)>;
+
+/// It takes up to a third of the timeout, and passes on what it has after each new difference.
 Pooled pooled_differences(const Versions& versions, const Sources& sources,
-                          const Settings& settings);
+                          const Settings& settings, const OnPooled& on_progress);
 /// Adds the differences of a brief search with these values. It takes up to a sixth of the timeout.
 Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Versions& versions,
                                const Settings& settings);

@@ -22,6 +22,15 @@ bool has_plain_input(const VersionDifference& d) {
                             &java::Argument::value) == 0;
 }
 
+/// A field of a class without an initializer is an input of its own. Calls that set it are the better counterexample.
+bool presets_static_field(const VersionDifference& d) {
+  const java::Heap& heap = d.scenario.input;
+  return heap.statics &&
+         std::ranges::any_of(heap.objects[*heap.statics].fields, [](const java::Field& f) {
+           return f.member.role == java::JavaField::Role::declared && !is_default(f.value);
+         });
+}
+
 class RowsWithCalls {
  public:
   RowsWithCalls(const Pooled& pooled, std::map<std::size_t, Row>& by_subject,
@@ -80,7 +89,7 @@ class RowsWithCalls {
     const bool is_fix = calls.difference.is_likely_fix;
     std::vector<VersionDifference>& known = row.method.differences;
     if (std::ranges::any_of(known, [&](const VersionDifference& d) {
-          return has_plain_input(d) && (is_fix || !d.is_likely_fix);
+          return has_plain_input(d) && !presets_static_field(d) && (is_fix || !d.is_likely_fix);
         }))
       return;
     std::erase_if(known, [&](const VersionDifference& d) { return !is_fix || d.is_likely_fix; });
@@ -104,7 +113,7 @@ class RowsWithCalls {
     m.verdict = EquivVerdict::different;
     m.differences.insert(m.differences.begin(), calls.difference);
     shown_.insert(calls.difference.call);
-    tests_.push_back(calls.test);
+    if (const auto& [of, source] = calls.test; !of.empty()) tests_.push_back(calls.test);
   }
 
   /// A proof covers objects of any size. No --accept covers the unread ones that may differ.
@@ -136,6 +145,23 @@ class RowsWithCalls {
   std::vector<TestByCalls> tests_{};
 };
 
+/// A subject that the solver has cleared passes its walk on to the suspect with the worst verdict.
+Pooled blamed(const Pooled& pooled, const std::map<std::size_t, Row>& rows) {
+  const auto verdict = [&](std::size_t n) {
+    return rows.contains(n) ? rows.at(n).method.verdict : EquivVerdict::equivalent;
+  };
+  Pooled all = pooled;
+  for (const auto& [n, calls] : pooled.by_subject) {
+    const auto worst = std::ranges::max_element(calls.other_suspects, {}, verdict);
+    if (worst == calls.other_suspects.end() ||
+        verdict(n) >= std::min(verdict(*worst), EquivVerdict::inconclusive))
+      continue;
+    all.by_subject.erase(n);
+    all.by_subject.try_emplace(*worst, calls);
+  }
+  return all;
+}
+
 void add_hints(const java::Scenario& scenario, calls::Hints& to) {
   const auto add = [&](const java::Value& value) {
     const auto* number = std::get_if<java::Primitive>(&value);
@@ -166,7 +192,7 @@ calls::Hints hints_in(const std::map<std::size_t, Row>& by_subject, const Pooled
 std::vector<TestByCalls> show_by_calls(const Pooled& pooled, const Settings& settings,
                                        std::map<std::size_t, Row>& by_subject,
                                        std::vector<Row>& of_classes) {
-  return RowsWithCalls(pooled, by_subject, of_classes).tests(settings);
+  return RowsWithCalls(blamed(pooled, by_subject), by_subject, of_classes).tests(settings);
 }
 
 }  // namespace heapsum::equiv

@@ -139,6 +139,17 @@ const classfile::Method* JavaVersion::declared(const MemberName& method) {
   return at == owner->methods.end() ? nullptr : &*at;
 }
 
+std::optional<classfile::MethodPlace> JavaVersion::place_of(const MemberName& method) {
+  const classfile::Method* m = declared(method);
+  if (m == nullptr) return {};
+  return classfile::MethodPlace{&hierarchy.find(method.owner), m};
+}
+
+MemberName name_of_method(const classfile::MethodPlace& method) {
+  return {method.owner->name, std::string(method.method->name),
+          std::string(method.method->descriptor)};
+}
+
 MemberName JavaVersion::resolved(const MemberName& reference) {
   MemberName found = reference;
   if (reference.owner.starts_with('[')) return found;
@@ -197,6 +208,7 @@ Result<ClassFiles, std::string> class_files(const Sources& sources,
     for (const std::string& name : all.names)
       for (const classfile::Klass* above : all[side].hierarchy.above_of(name))
         if (above->name != name) all.below[above->name].insert(name);
+    all[side].calls.emplace(all[side].hierarchy, std::vector(all.names.begin(), all.names.end()));
     if (!all[side].hierarchy.trouble().empty()) return Failure{all[side].hierarchy.trouble()};
   }
   return all;

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include <heapsum/analysis/calls.hpp>
 #include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/programs/project.hpp>
 
@@ -31,6 +32,7 @@ class JavaVersion {
   std::string bytes(const std::string& name);
   /// Returns the method that the class itself declares, or null.
   const classfile::Method* declared(const MemberName& method);
+  std::optional<classfile::MethodPlace> place_of(const MemberName& method);
   /// Returns the declaration that a reference to a field or method resolves to; the reference itself if there is none.
   MemberName resolved(const MemberName& reference);
 
@@ -38,7 +40,8 @@ class JavaVersion {
   programs::JavaPlace place;
   classfile::ClassPath path;
   classfile::Hierarchy hierarchy;
-  std::set<std::string> selected{};  // the classes that the user named
+  std::optional<analysis::CallGraph> calls{};  // its own classes are ClassFiles::names
+  std::set<std::string> selected{};            // the classes that the user named
 
  private:
   JavaVersion(std::shared_ptr<programs::Project> from, programs::JavaPlace where,
@@ -64,6 +67,8 @@ struct ClassFiles {
 Result<ClassFiles, std::string> class_files(const Sources& sources,
                                             std::vector<std::string> ignored,
                                             const std::string& scratch);
+
+MemberName name_of_method(const classfile::MethodPlace& method);
 
 /// Returns the classes that the constants and the members of a class mention.
 std::set<std::string> mentioned_classes(const classfile::ClassFile& file);

@@ -28,6 +28,7 @@ struct CallTests {
   std::set<programs::Entry> done{};  // the tests take every branch behind these
   explore::Stop stop = explore::Stop::finished;
   task::Work work = 0;
+  bool has_tried_writes = false;
   bool is_measured = true;  // by a JVM; otherwise the goals are those of goal_at
 
   [[nodiscard]] calls::Goals goals() const;

@@ -13,8 +13,8 @@ namespace heapsum::testgen {
 
 namespace {
 
-using programs::JavaStatement;
-using programs::Role;
+using drivers::JavaStatement;
+using drivers::Role;
 
 constexpr std::size_t kSuffixes = 5;
 
@@ -94,6 +94,7 @@ std::string history_suffix(const std::vector<JavaStatement>& statements) {
 }  // namespace
 
 std::vector<std::string> suffixes_of(const calls::Sequence& sequence, const jvm::TestRun& run) {
+  if (sequence.walk) return std::vector<std::string>(kSuffixes);
   const auto tested = std::ranges::find(sequence.statements, Role::tested, &JavaStatement::role);
   return {result_suffix(run),
           tested == sequence.statements.end() ? "" : mark_of(tested->expression, "_with"),

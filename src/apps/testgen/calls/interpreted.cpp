@@ -83,8 +83,8 @@ std::optional<jvm::TestRun> interpreted(const programs::Target& driver,
   return all;
 }
 
-std::optional<CallTest> recorded_test(programs::Api& api, const programs::Drivers& drivers,
-                                      const programs::DriverWish& wish, const std::string& file) {
+std::optional<CallTest> recorded_test(programs::Api& api, const drivers::Drivers& drivers,
+                                      const drivers::DriverWish& wish, const std::string& file) {
   const auto driver = drivers.make(wish);
   if (!driver) return {};
   const auto target = drivers.target(driver.value());
@@ -110,7 +110,7 @@ std::string goal_at(const report::FrontEnd& source, const Branch& branch) {
 void add_interpreted(programs::Api& api, const programs::JavaSubject& subject, task::Budget budget,
                      task::Deadline end, CallTests& into) {
   const cage::Scratch folder = cage::temporary_folder();
-  const programs::Drivers drivers(api, subject.place(), {}, folder.path());
+  const drivers::Drivers drivers(api, subject.place(), {}, folder.path());
   const std::string file(api.find(subject.name())->source_file.value_or(""));
   const Budget patience = budget.until(end);
   into.is_measured = false;
@@ -118,11 +118,11 @@ void add_interpreted(programs::Api& api, const programs::JavaSubject& subject, t
     for (const programs::Entry& entry : into.entries) {
       if (patience.is_expired() || budget.work() == 0 || !gains_by_calls(api, entry, round))
         continue;
-      programs::DriverWish wish{.owner = entry.owner,
-                                .method = entry.method,
-                                .calls = round.calls,
-                                .seed = round.seed,
-                                .is_test = true};
+      drivers::DriverWish wish{.owner = entry.owner,
+                               .method = entry.method,
+                               .calls = round.calls,
+                               .seed = round.seed,
+                               .is_test = true};
       const auto driver = drivers.make(wish);
       if (!driver) continue;
       const calls::Solved found = calls::solved(
@@ -131,7 +131,7 @@ void add_interpreted(programs::Api& api, const programs::JavaSubject& subject, t
            patience});
       budget.spend(found.work);
       into.work += found.work;
-      wish.values = programs::Values::recorded;
+      wish.values = drivers::Values::recorded;
       for (const jvm::Draws& draws : found.inputs) {
         wish.given = draws;
         if (auto test =

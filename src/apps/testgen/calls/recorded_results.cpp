@@ -28,8 +28,8 @@ class RecordReader {
       : record_(record), heap_(heap), api_(api) {}
 
   jvm::TestRun run(const calls::Sequence& sequence) && {
-    for (const programs::JavaStatement& s : sequence.statements)
-      if (s.role != programs::Role::setup) add_result(s);
+    for (const drivers::JavaStatement& s : sequence.statements)
+      if (s.role != drivers::Role::setup) add_result(s);
     if (at(run_.seen.size()) != nullptr && run_.seen.back().kind == jvm::Seen::kObject)
       add_iteration();
     return std::move(run_);
@@ -62,14 +62,14 @@ class RecordReader {
         });
   }
 
-  void add_result(const programs::JavaStatement& s) {
+  void add_result(const drivers::JavaStatement& s) {
     const java::Object* object = at(run_.seen.size());
     const auto is_holder = [&](const std::string& path) {
       return s.expression.starts_with(path + ".");
     };
     const bool is_silent = object == &record_ || std::ranges::any_of(repeated_, is_holder);
     run_.seen.push_back(is_silent ? jvm::Seen{} : seen_in(object));
-    if (is_silent || s.role != programs::Role::observer) return;
+    if (is_silent || s.role != drivers::Role::observer) return;
     const bool is_path = s.expression.find('.') != std::string::npos;
     if (object == nullptr && is_path) add_reading(latest(), {jvm::Seen::kNull});
     if (object == nullptr || !is_mutable_class(s.descriptor)) return;

@@ -4,6 +4,7 @@
 
 #include <heapsum/calls/readings.hpp>
 #include <heapsum/calls/shared_state.hpp>
+#include <heapsum/calls/walks.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/programs/selection.hpp>
 
@@ -22,8 +23,10 @@ constexpr task::Work kLongestRoundOfAll = 10'000;
 /// A method of another class that may change static state gets this.
 constexpr calls::Round kDisturbingRound{calls::Input::concrete, calls::Takes::unsettled, 2'000};
 constexpr std::size_t kDisturbingRuns = 3;
-// In percent of the time: the search ends here, then that for effects, the calls of other classes, and the runs with observers.
-constexpr int kEndOfSearch = 45, kEndOfEffects = 53, kEndOfDisturbing = 58, kEndOfRuns = 72;
+// In percent of the time: the search ends here, then that for effects, the walks, the calls of other classes, and the runs with observers.
+constexpr int kEndOfSearch = 35, kEndOfEffects = 42, kEndOfWalks = 58, kEndOfDisturbing = 62,
+              kEndOfRuns = 74;
+constexpr task::Work kWorkOfWalks = 4'000'000;
 
 /// Calls know nothing of what the user assumes about symbolic inputs.
 bool are_calls_wanted(const programs::TargetList& list, const Settings& settings) {
@@ -58,10 +61,16 @@ void drop_redundant(std::vector<CallTest>& tests) {
 
 bool fails_on_null(const calls::Sequence& sequence, const jvm::TestRun& run) {
   return "throws " + run.exception == kThrowsOnNull && sequence.wish.has_null &&
-         std::ranges::any_of(sequence.statements, [](const programs::JavaStatement& s) {
+         std::ranges::any_of(sequence.statements, [](const drivers::JavaStatement& s) {
            return s.text.find("null)") != std::string::npos ||
                   s.text.find("null,") != std::string::npos;
          });
+}
+
+/// A walk notices its fault in its last result, which no test asserts if it has varied.
+bool has_lost_its_point(const calls::Sequence& sequence, const jvm::TestRun& run) {
+  return sequence.walk && sequence.statements.back().descriptor != "V" && !run.seen.empty() &&
+         run.seen.back().kind == jvm::Seen::kNothing;
 }
 
 /// The further lines at which a method dereferences a null argument are not worth a test. A branch still is.
@@ -99,7 +108,7 @@ class CallSearch {
     search(mains);
     if (!pool_.trouble().empty()) return nullptr;
     // A negated guard may do what the program never does, so it needs the sandbox.
-    if (settings_.trust == jvm::Trust::caged) pool_.find_effects(until(kEndOfEffects));
+    if (settings_.trust == jvm::Trust::caged) add_effects();
     add_disturbers();
     write_tests();
     pass_on(found_.tests);
@@ -192,6 +201,17 @@ class CallSearch {
     }
   }
 
+  /// Walks call every member, so they serve only the tests of a whole class.
+  void add_effects() {
+    pool_.find_effects(until(kEndOfEffects));
+    if (!found_.is_whole_class || found_.entries.empty() || until(kEndOfWalks).is_expired()) return;
+    if (settings_.on_progress) settings_.on_progress({.doing = "random walks"});
+    const task::Work work =
+        std::min(kWorkOfWalks, settings_.how.budget.work().value_or(~task::Work{0}) / 4);
+    found_.work += pool_.walk_for_tests(found_.entries, work, until(kEndOfWalks));
+    found_.has_tried_writes = true;
+  }
+
   /// Their sequences run among the tests, so that no test asserts what they change. They are not written.
   void add_disturbers() {
     const cage::Patience patience = until(kEndOfDisturbing);
@@ -228,8 +248,9 @@ class CallSearch {
           tests.push_back({entry, source_of(all[n], *run), run->goals, !run->exception.empty(),
                            fails_on_null(all[n], *run), suffixes_of(all[n], *run), n});
     for (CallTest& test : tests)
-      for (const std::string& branch : all[test.sequence].shown)
-        test.goals.insert("shows " + branch);
+      if (!has_lost_its_point(all[test.sequence], runs[test.sequence].value()))
+        for (const std::string& branch : all[test.sequence].shown)
+          test.goals.insert("shows " + branch);
     keep_one_null_test(tests);
     drop_redundant(tests);
     name_cases(tests);
@@ -239,9 +260,12 @@ class CallSearch {
   /// The planner does not check generic types, so each test keeps its raw form until javac and JUnit have accepted the other.
   void add_type_arguments() {
     for (CallTest& test : found_.tests) {
-      programs::DriverWish wish = pool_.sequences()[test.sequence].wish;
-      wish.has_type_arguments = true;
-      const auto typed = pool_.sequence_of(wish);
+      std::optional typed = pool_.sequences()[test.sequence];
+      typed->wish.has_type_arguments = true;
+      if (typed->walk)
+        typed->statements = calls::statements_of(typed->walk->typed_calls);
+      else
+        typed = pool_.sequence_of(typed->wish);
       const auto& run = runs_[test.sequence];
       if (!typed || !run) continue;
       if (auto lines = source_of(*typed, *run).statements; lines != test.source.statements)

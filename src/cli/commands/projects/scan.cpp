@@ -135,7 +135,7 @@ int run_scan(const options::Scan& options, cluster::Job* job) {
   const auto baseline = open_output(options.labels.new_baseline, inputs);
   if (!baseline) return complain(baseline.error(), kUsage);
   for (const programs::LeftOut& c : project.value()->unreadable())
-    fmt::print(stderr, "heapsum: warning: {} is not scanned: {}\n", c.entry, c.why);
+    fmt::print(stderr, "heapsum: warning: the scan may miss bugs in {}: {}\n", c.entry, c.why);
   report::ScanFindings found =
       scan_with_progress(*project.value(), how, options.progress, begin, job, budget);
   budget.end_watch();

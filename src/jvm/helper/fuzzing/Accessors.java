@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The fields and getters by which a test reads the objects of one class. programs/drivers/accessors.hpp has their format. */
+/** The fields and getters by which a test reads the objects of one class. drivers/accessors.hpp has their format. */
 record Accessors(String type, boolean hasIdentity, List<String> members) {
   /** A value, and the type that its member declares. */
   record Read(Class<?> declared, Object value) {}

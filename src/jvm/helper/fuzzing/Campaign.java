@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** The runs of one driver. An input that takes a new edge joins the corpus, from which later inputs are mutated. */
-final class Campaign {
+final class Campaign implements Fuzzer.Job {
   // Work is about as many microseconds.
   private static final int WORK_OF_RUN = 10, WORK_OF_THROW = 30, WORK_OF_EXHAUSTION = 2000, PROBES_OF_WORK = 30;
   private static final int TAME_RUNS = 20, PATIENCE = 60, REPAIRS = 6, MOST_FAILURES = 24, MOST_ACCEPTED = 200, ODDITY_OF_ZERO = 10;
   private static final double ODDITY_OF_REPEAT = 0.25, ODDITY_OF_SIGNED_ZERO = 10_000;
   private static final int ORDINARY_RUNS = 200, MOST_NEGATED = 80, RUNS_OF_LAW = 20, PATIENCE_OF_LAW = 3000;
-  private static final long LONG_FUEL = 20_000_000, WORK_OF_SHRINKING = 200_000, WORK_OF_POOLING = 10_000, THOROUGH = 200_000;
+  private static final long WORK_OF_SHRINKING = 200_000, WORK_OF_POOLING = 10_000, THOROUGH = 200_000;
 
   private final Method main;
   /** Further runs through the branches are returned, which may show them better. */
@@ -42,8 +42,7 @@ final class Campaign {
   private long work;
   /** As in Generator. */
   List<Long> hints = List.of();
-  /** Another thread ends the runs with this. */
-  volatile boolean isStopped;
+  private volatile boolean isStopped;
 
   Campaign(Method main, int spare, boolean hasAlternatives, int samples) {
     this.samples = samples;
@@ -61,8 +60,13 @@ final class Campaign {
     return trial;
   }
 
-  /** Runs tried to end the JVM, and no other run came to its end. */
-  boolean onlyExits() {
+  @Override
+  public void stop() {
+    isStopped = true;
+  }
+
+  @Override
+  public boolean onlyExits() {
     return hasExited && !isBuilt;
   }
 
@@ -217,7 +221,7 @@ final class Campaign {
     String key = best.key();
     isOfBrokenLaw = !best.message.isEmpty();
     best = least(best, other -> key.equals(other.key()));
-    if (best.isWithoutEnd()) best = run(best.drawn, null, LONG_FUEL);
+    if (best.isWithoutEnd()) best = run(best.drawn, null, Trial.LONG_FUEL);
     // Equal calls of a program that draws random numbers build no equal copies.
     for (int n = 0; n < RUNS_OF_LAW && !best.message.isEmpty(); n++)
       if (!key.equals(run(best.drawn, null, Trial.FUEL).key())) return;
@@ -292,8 +296,8 @@ final class Campaign {
     return null;
   }
 
-  /** Returns the words that jvm/fuzzer.cpp reads. */
-  synchronized String result() {
+  @Override
+  public synchronized String result() {
     int probes = 0, unreached = 0;
     if (!isStopped)
       for (Probes.Body body : entered) {
@@ -309,7 +313,7 @@ final class Campaign {
     int number = 0;
     for (String text : strings) all.append(' ').append(number++).append(' ').append(Value.of(text));
     all.append(' ').append(pooled.size()).append(String.join("", pooled));
-    all.append(' ').append(sampled.size()).append(String.join("", sampled));
+    all.append(' ').append(sampled.size()).append(String.join("", sampled)).append(" 0 0");
     for (Trial failure : failures.values()) failure.writeFailure(all);
     return all.toString();
   }

@@ -30,6 +30,7 @@ final class Fuzzer implements Runnable {
   private static final Properties PROPERTIES = (Properties) System.getProperties().clone();
   private static final Map<String, byte[]> PROBED = new HashMap<>();  // by URL
   private static Classes classes;
+  private static Walks walks;
   private static int order = -1;
 
   private final List<URL> path = new ArrayList<>();
@@ -41,13 +42,29 @@ final class Fuzzer implements Runnable {
   private final List<Map<Integer, Value>> batch = new ArrayList<>();
   private int spare, samples;
   private boolean hasAlternatives;
-  private volatile Campaign campaign;
+  private final Walks.Wish wish = new Walks.Wish();
+  private volatile Job job;
   private volatile String refusal;
 
+  /** The work on one request. */
+  interface Job {
+    /** Returns the words that jvm/fuzzer.cpp reads. */
+    String result();
+
+    /** Another thread ends the runs with this. */
+    default void stop() {
+    }
+
+    /** Runs tried to end the JVM, and no other run came to its end. */
+    default boolean onlyExits() {
+      return false;
+    }
+  }
+
   /** The program's classes with probes, and the drivers. */
-  private static final class Classes extends ProgramLoader {
+  static final class Classes extends ProgramLoader {
     final List<String> accepted = new ArrayList<>();
-    Map<String, byte[]> driver;
+    Map<String, byte[]> driver = Map.of();
 
     Classes(List<URL> path) {
       super(PROGRAM, path.toArray(new URL[0]));
@@ -61,7 +78,7 @@ final class Fuzzer implements Runnable {
       if (name.equals(Surroundings.Varied.class.getName())) return Surroundings.Varied.class;
       if (driver.containsKey(name)) return define(name, driver.get(name), null);
       URL file = fileOf(name);
-      return define(name, Branches.marked(name, probed(name, file)), file);
+      return define(name, Branches.marked(name, probed(name, file), this != classes && walks != null && walks.wish.watched.contains(name)), file);
     }
 
     private byte[] probed(String name, URL file) throws ClassNotFoundException {
@@ -97,7 +114,7 @@ final class Fuzzer implements Runnable {
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       request = line.split(" ");
       switch (request[0]) {
-        case "path" -> path.add(Path.of(URLDecoder.decode(request[1], StandardCharsets.UTF_8)).toUri().toURL());
+        case "path" -> path.add(Path.of(decoded(1)).toUri().toURL());
         case "class" -> driver.put(request[1].replace('/', '.'), HexFormat.of().parseHex(request[2]));
         case "value" -> given.put(Integer.valueOf(request[1]), Value.parse(request[2], request[3]));
         case "string" -> strings.add(Value.parse("0", request[1]).text);
@@ -106,9 +123,17 @@ final class Fuzzer implements Runnable {
         case "alternatives" -> hasAlternatives = true;
         case "samples" -> samples = Integer.parseInt(request[1]);
         case "sample" -> batch.add(given = new HashMap<>());
+        case "open" -> wish.open.add(decoded(1));
+        case "name" -> wish.names.add(decoded(1));
+        case "watched" -> wish.watched.add(decoded(1).replace('/', '.'));
+        case "null" -> wish.mayPassNull = true;
+        case "parts" -> {
+          wish.before.addAll(path.subList(0, Integer.parseInt(request[1])));
+          for (int n = 2; n < request.length; n++) wish.after.add(path.get(Integer.parseInt(request[n])));
+        }
         case "reset" -> reset();
         case "order" -> useOrder(Integer.parseInt(request[1]));
-        case "measure" -> Branches.measured = URLDecoder.decode(request[1], StandardCharsets.UTF_8);
+        case "measure" -> Branches.measured = decoded(1);
         default -> {
           String number = request[request.length - 1];
           request[request.length - 1] = "";
@@ -120,6 +145,10 @@ final class Fuzzer implements Runnable {
     return null;
   }
 
+  private String decoded(int word) {
+    return URLDecoder.decode(request[word], StandardCharsets.UTF_8);
+  }
+
   private static void useOrder(int number) {
     if (number != order) HeapsumOrder.choose(number);
     order = number;
@@ -128,6 +157,7 @@ final class Fuzzer implements Runnable {
   private static void reset() throws IOException {
     if (classes != null) classes.close();
     classes = null;
+    walks = null;
     Probes.forgetProbes();
     Pool.clear();
     System.setProperties((Properties) PROPERTIES.clone());
@@ -152,7 +182,7 @@ final class Fuzzer implements Runnable {
     for (int idle = 0, waits = 0; idle < POLLS_TO_GIVE_UP && waits < 2 * POLLS_TO_WAKE; ) {
       thread.join(POLL_MILLIS);
       if (!thread.isAlive()) break;
-      if (campaign == null) continue;
+      if (job == null) continue;
       long now = Probes.runs + PROBED.size();
       idle = now == progress ? idle + 1 : 0;
       progress = now;
@@ -160,30 +190,58 @@ final class Fuzzer implements Runnable {
       if (waits >= POLLS_TO_WAKE) end = "blocked";
       else if (idle == POLLS_TO_GIVE_UP) end = "stuck";
       else if ((System.nanoTime() - begin) / 1_000_000 > millis) end = "late";
-      campaign.isStopped = !end.equals("done");
-      if (campaign.isStopped) thread.interrupt();
+      if (end.equals("done")) continue;
+      job.stop();
+      thread.interrupt();
     }
-    if (campaign != null && end.equals("done") && campaign.onlyExits()) end = "exited";
-    return campaign == null ? "refused " + refusal : (refusal == null ? end : "stuck") + campaign.result();
+    if (job != null && end.equals("done") && job.onlyExits()) end = "exited";
+    return job == null ? "refused " + refusal : (refusal == null ? end : "stuck") + job.result();
+  }
+
+  /** Without an aim, the walks of the last request go on. */
+  private void walk() {
+    Version.work = 0;
+    wish.constants.addAll(hints);
+    wish.constants.addAll(strings);
+    job = walks = switch (request[2]) {
+      case "differences", "other-results" -> new DifferingWalks(wish, request[2].equals("differences"));
+      case "tests" -> new TestingWalks(wish);
+      case "failures", "law" -> new FailingWalks(wish, request[2].equals("law"));
+      default -> walks;
+    };
+    walks.search(decoded(1), Long.parseLong(request[3]));
+  }
+
+  private void repeatWalk() {
+    job = () -> "";
+    String result = Walks.repeated(decoded(1), classes);
+    job = () -> result;
   }
 
   @Override
   public void run() {
     try {
-      Method main = Class.forName(request[1].replace('/', '.'), true, classes).getDeclaredMethod("main");
-      main.setAccessible(true);
-      campaign = new Campaign(main, spare, hasAlternatives, samples);
-      campaign.hints = hints;
-      if (request[0].equals("shrink")) campaign.shrink(given, List.of(request).subList(2, request.length - 1));
-      else if (request[0].equals("ordinary")) campaign.tryOrdinary(given);
-      else if (request[0].equals("offer")) campaign.offer(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);
-      else if (request[0].equals("resample")) campaign.resample(batch);
-      else if (request[0].equals("negate")) campaign.negate();
-      else if (request[0].equals("repeat")) campaign.repeat(URLDecoder.decode(request[2], StandardCharsets.UTF_8), given);
-      else campaign.search(URLDecoder.decode(request[2], StandardCharsets.UTF_8), Long.parseLong(request[3]),
-          Long.parseLong(request[4]), Boolean.parseBoolean(request[5]), classes.accepted, strings);
+      if (request[0].equals("walk")) walk();
+      else if (request[0].equals("rewalk")) repeatWalk();
+      else runDriver();
     } catch (Throwable e) {
       refusal = e.toString().replace('\n', ' ');
     }
+  }
+
+  private void runDriver() throws ReflectiveOperationException {
+    Method main = Class.forName(request[1].replace('/', '.'), true, classes).getDeclaredMethod("main");
+    main.setAccessible(true);
+    Campaign campaign = new Campaign(main, spare, hasAlternatives, samples);
+    job = campaign;
+    campaign.hints = hints;
+    if (request[0].equals("shrink")) campaign.shrink(given, List.of(request).subList(2, request.length - 1));
+    else if (request[0].equals("ordinary")) campaign.tryOrdinary(given);
+    else if (request[0].equals("offer")) campaign.offer(decoded(2), given);
+    else if (request[0].equals("resample")) campaign.resample(batch);
+    else if (request[0].equals("negate")) campaign.negate();
+    else if (request[0].equals("repeat")) campaign.repeat(decoded(2), given);
+    else campaign.search(decoded(2), Long.parseLong(request[3]),
+        Long.parseLong(request[4]), Boolean.parseBoolean(request[5]), classes.accepted, strings);
   }
 }

@@ -5,7 +5,7 @@ import java.util.Collection;
 /** Turns a result into a value that a test can assert. jvm/draws.hpp lists the kinds. */
 final class Observation {
   private static final int LONGEST = 200;
-  private static final Value OBJECT = new Value('O', 0, "");
+  static final Value OBJECT = new Value('O', 0, "");
   static final Value NOTHING = new Value('V', 0, "");
 
   static Value of(Object o) {

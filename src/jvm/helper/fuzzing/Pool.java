@@ -2,6 +2,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -52,14 +53,18 @@ final class Pool {
     return all;
   }
 
+  static void writeResults(Set<String> goals, List<Value> seen, StringBuilder all) {
+    all.append(' ').append(goals.size());
+    for (String goal : new TreeSet<>(goals)) all.append(' ').append(URLEncoder.encode(goal, StandardCharsets.UTF_8));
+    all.append(' ').append(seen.size());
+    for (Value v : seen) all.append(' ').append(v.kind).append(' ').append(v);
+  }
+
   /** Returns the words that jvm/fuzzer.cpp reads. */
   static String written(Trial trial, Set<String> goals) {
     StringBuilder all = new StringBuilder(" ").append(trial.failure == null ? "-" : Trial.word(trial.failure));
     trial.writeValues(all);
-    all.append(' ').append(goals.size());
-    for (String goal : new TreeSet<>(goals)) all.append(' ').append(URLEncoder.encode(goal, StandardCharsets.UTF_8));
-    all.append(' ').append(trial.seen.size());
-    for (Value v : trial.seen) all.append(' ').append(v.kind).append(' ').append(v);
+    writeResults(goals, trial.seen, all);
     all.append(' ').append(trial.stateBefore).append(' ').append(trial.stateAfter).append(' ').append(trial.readings().size());
     for (Graph.Reading r : trial.readings())
       all.append(' ').append(r.result()).append(' ').append(URLEncoder.encode(r.expression(), StandardCharsets.UTF_8))

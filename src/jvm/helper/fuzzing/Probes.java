@@ -18,6 +18,7 @@ final class Probes {
     final int first = count;
     int size;
     long run;  // the last one that entered it
+    Walks walks;  // the last ones that entered it
 
     Body(String name) {
       this.name = name;

@@ -12,7 +12,7 @@ import java.util.Set;
 /** One run of a driver: the values that it drew, and how it ended. */
 final class Trial {
   static final String ENDLESS = "-";
-  static final long FUEL = 60_000;
+  static final long FUEL = 60_000, LONG_FUEL = 20_000_000;
   private static final String BROKEN_LAW = "heapsumlaws.BrokenLaw";
   private static final String OVERFLOW = StackOverflowError.class.getName();
   private static final int FRAMES = 48, DEEP = 1000;
@@ -125,6 +125,19 @@ final class Trial {
     held.clear();
     returned = null;
     if (graph != null) graph.forgetNames();
+  }
+
+  /** Describes the failure of the latest call of a walk. */
+  Trial(Throwable thrown) {
+    given = Map.of();
+    generator = null;
+    loader = null;
+    if (Probes.isExhausted()) findLoop();
+    else threw(thrown);
+    if (brokenLaw != null) explain();
+    int end = stack.size();
+    while (end > 0 && !isOfProgram(stack.get(end - 1))) end--;
+    stack = stack.subList(0, end);
   }
 
   List<Graph.Reading> readings() {

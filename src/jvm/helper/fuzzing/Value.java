@@ -39,6 +39,20 @@ final class Value {
     return kind == other.kind && bits == other.bits && text.equals(other.text);
   }
 
+  Object boxed() {
+    return switch (kind) {
+      case 'Z' -> bits != 0;
+      case 'B' -> (byte) bits;
+      case 'C' -> (char) bits;
+      case 'S' -> (short) bits;
+      case 'I' -> (int) bits;
+      case 'J' -> bits;
+      case 'F' -> (float) number();
+      case 'D' -> number();
+      default -> text.intern();
+    };
+  }
+
   boolean isFloating() {
     return kind == 'F' || kind == 'D';
   }

@@ -97,6 +97,16 @@ bool Translation::note_late_read(const Content& v) {
   return true;
 }
 
+/// Unlike a class test, a test for null can be a fact, which then decides the select that has this guard.
+void Translation::note_null_test(Formula guard) {
+  const guard::FormulaNode n = terms_.node(guard);
+  const guard::Symbol* atom = n.kind == guard::FormulaKind::symbol ? bools_[n.a].atom : nullptr;
+  if (atom != nullptr && atom->fact.form == guard::Fact::Form::among &&
+      view_.signature.kinds.minus(view_.terms[atom->fact.a].kinds, atom->fact.b) ==
+          guard::kOnlyNull)
+    bools_.edit(n.a).is_null_test = true;
+}
+
 void Translation::add(const guard::Term& term) {
   const auto t = static_cast<guard::TermId>(references_.size());
   NameTable::Cases cases;
@@ -111,6 +121,7 @@ void Translation::add(const guard::Term& term) {
     case guard::Term::Form::select: break;
   }
   for (const auto& [when, one] : *term.cases) {
+    note_null_test(when);
     translate({false, when.node()});
     const Formula guard = image(when);
     cases.push_back({guard, reference(one)});
@@ -288,6 +299,8 @@ Formula Translation::image(Formula f) {
     shown = std::get<Formula>(names.use(bools_[n.a].value));
   } else if (const NameId a = reference(atom->fact.a); atom->fact.form == guard::Fact::Form::same) {
     shown = names.same(a, reference(atom->fact.b), &atom->value);
+  } else if (bools_[n.a].is_null_test) {
+    shown = !names.same(a, NameTable::kNull);
   } else {
     shown = names.among(a, atom->fact.b, &atom->value);
   }

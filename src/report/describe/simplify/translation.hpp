@@ -73,6 +73,7 @@ class Translation {
   struct Bool {
     guard::Formula value{};
     const guard::Symbol* atom = nullptr;
+    bool is_null_test = false;  // a class test that only null fails
   };
 
   void go_back_to(TracePrefix shared);
@@ -85,6 +86,7 @@ class Translation {
   void add_test(std::size_t event);
   void add_holders(std::size_t event);
   void add_decided_aliases(std::size_t event, OpenAliases::Test test);
+  void note_null_test(guard::Formula guard);
   bool note_late_read(const guard::Content& v);
   NameId place_of(const guard::Place& place, std::optional<guard::NumberTerm> index = {});
   guard::Content read(const guard::Place& place, const guard::Content* traced);

@@ -21,7 +21,7 @@ function comparisonTable({ rows }) {
     const errors = f && Object.entries(f.paths.by_outcome).reduce((sum, [outcome, count]) => sum + (outcome === "returned" ? 0 : count), 0);
     const all = f ? [f.paths.complete, errors, f.paths.cut, f.flows, f.states, f.aliasing_forks].map((count) => least(row, grouped(count))) : Array(6).fill("–");
     const costs = f ? [seconds(f.seconds), seconds(f.solver_seconds), (f.peak_memory_bytes / 1e6).toFixed(1)] : Array(3).fill("–");
-    return [String(row.k ?? "none"), make("code", {}, row.mode), ...all, ...costs, ratio(row, "paths"), ratio(row, "seconds"), row.note ? `${row.status}: ${row.note}` : row.status,
+    return [String(row.k ?? "none"), make("code", {}, row.column), ...all, ...costs, ratio(row, "paths"), ratio(row, "seconds"), row.note ? `${row.status}: ${row.note}` : row.status,
       ...(isRepeated ? [spread(row.cpu_seconds)] : []), ...(isEstimated ? [row.estimate?.text ?? "–"] : [])];
   }), "Policies and bounds");
 }
@@ -33,7 +33,7 @@ function curve(rows, title, value, estimate = () => null) {
   const decade = (row) => (isEstimate(row) ? estimate(row).log10_paths : Math.log10(value(row.figures)));
   const points = rows.filter((row) => row.k !== null && (isEstimate(row) || (row.figures && value(row.figures) > 0)));
   if (points.length === 0) return null;
-  const modes = [...new Set(rows.map((row) => row.mode))];
+  const modes = [...new Set(rows.map((row) => row.column))];
   const ks = [...new Set(points.map((row) => row.k))].sort((a, b) => a - b);
   const tens = points.map(decade);
   const low = Math.floor(Math.min(...tens)), high = Math.max(low + 1, Math.ceil(Math.max(...tens)));
@@ -49,7 +49,7 @@ function curve(rows, title, value, estimate = () => null) {
   const drawn = modes.map((mode, at) => {
     const [light, dashes, sign] = lines[at % lines.length];
     const colour = dark ? darkLines[at % lines.length] : light;
-    const own = points.filter((row) => row.mode === mode);
+    const own = points.filter((row) => row.column === mode);
     if (own.length === 0) return null;
     const spots = own.map((row) => [x(row.k), y(decade(row))]);
     names.push({ mode, colour, sign, x: spots.at(-1)[0] + 10, y: spots.at(-1)[1] + 4 });
@@ -67,10 +67,12 @@ function curve(rows, title, value, estimate = () => null) {
 function comparisonPanel() {
   const { rows, flow_differences: differences } = found.comparison;
   const reasons = [...new Set(rows.flatMap((row) => row.figures?.reasons ?? []))];
+  const configurations = [...new Set(rows.map((row) => `${row.column}: ${row.configuration}`))];
   return [
     make("section", {}, make("h3", {}, "Paths and seconds against k"), make("div", { class: "curves" },
       curve(rows, "Paths", (figures) => figures.paths.complete, (row) => row.estimate), curve(rows, "Seconds", (figures) => figures.seconds))),
     make("section", { class: "comparison" }, make("h3", {}, "Table"), comparisonTable(found.comparison)),
+    make("section", {}, make("h3", {}, "Configurations"), make("ul", {}, configurations.map((text) => make("li", {}, make("code", {}, text))))),
     differences ? make("section", {}, make("h3", {}, "Not all modes found equally many flows"), reasonList(differences.map((one) => one.text))) : null,
     reasons.length ? make("section", {}, make("h3", {}, "Not every input is covered"), reasonList(reasons)) : null,
   ].filter(Boolean);

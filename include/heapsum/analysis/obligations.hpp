@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// The obligations of a verdict on Java, listed from the code alone.
+//
+// A rule selects what a command runs, and may leave something out. So before exit code 0, the command asks here what must be
+// covered. Each obligation needs evidence or a trusted fact, and is a gap otherwise.
+#pragma once
+
+#include <heapsum/analysis/calls.hpp>
+
+namespace heapsum::analysis {
+
+/// A function, or an object of a class that callers cannot name.
+struct HandedOut {
+  const Klass* of;  // null: it is the function
+  const Function* function;
+  std::vector<MethodPlace> methods;  // that a caller can run on it
+};
+
+/// Returns the objects that a caller gets as results, from fields or as arguments of its own code, also inside objects of the JDK.
+std::vector<HandedOut> handed_out(Code& code);
+
+/// Returns the own classes whose objects the code stores in the field, or in its array.
+std::set<std::string> stored_classes(Code& code, const classfile::Field& field);
+
+/// Returns the methods that a caller can run on an object of its own making, or on none, and that may store to one of the fields.
+/// The stores of a constructor to its own object do not count.
+std::vector<MethodPlace> open_writers(CallGraph& code,
+                                      const std::set<const classfile::Field*>& fields);
+
+/// Returns a method that may read any field by reflection, and that the own code may run.
+std::optional<MethodPlace> reflective_reader(CallGraph& code);
+
+}  // namespace heapsum::analysis

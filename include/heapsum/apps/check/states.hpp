@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs the search of states (src/closure) for `check` and `scan`, with their labels and their replays.
+#pragma once
+
+#include <heapsum/apps/check/attempt.hpp>
+#include <heapsum/apps/check/labels.hpp>
+#include <heapsum/cage/temporary_folder.hpp>
+#include <heapsum/closure/closure.hpp>
+
+namespace heapsum::check {
+
+class StateSearcher {
+ public:
+  /// The attempt gives the budget, the JVM and the libraries.
+  StateSearcher(const programs::Project& project, const Labeller& labeller, programs::Access access,
+                Attempt attempt);
+
+  programs::Api& api() { return api_; }
+  /// The search knows neither contracts nor --unknown.
+  [[nodiscard]] bool applies_to(const std::string& owner) const;
+  /// Returns the class whose public calls run the methods of this one. A linked class stands for those inside it.
+  std::string structure_of(const std::string& owner);
+  /// Sets the budget and the functions of the request.
+  closure::Evidence search(closure::Request request, task::Deadline end);
+
+ private:
+  [[nodiscard]] report::Label label(const report::Cause& cause) const;
+  closure::Replayed replayed(const drivers::Driver& driver, const closure::Site& site,
+                             const drivers::Callable& last);
+  void blame_invariant(report::Defect& d, const closure::Site& site,
+                       const drivers::Callable& invariant);
+
+  const programs::Project& project_;
+  const Labeller& labeller_;
+  programs::Api api_;
+  Attempt attempt_;
+  std::vector<cage::Scratch> folders_{};
+};
+
+}  // namespace heapsum::check

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+// Faults that only a longer history of calls shows. JUnit on the edited class is the judge of a test.
+#include <algorithm>
+#include <string>
+
+#include "../../cli/reading/folder.hpp"
+#include "java/java_tests.hpp"
+
+namespace heapsum::testing::walks_test {
+namespace {
+
+constexpr const char* kLine = R"(public class S {
+  private static final class Seat { int name; Seat next, previous; }
+  private Seat first;
+  private int moves;
+  private Seat find(int name) { Seat s = first; while (s != null && s.name != name) s = s.next; return s; }
+  public boolean has(int name) { return find(name) != null; }
+  public void enter(int name) {
+    Seat s = new Seat(); s.name = name; s.next = first;
+    if (first != null) first.previous = s;
+    first = s;
+  }
+  public void leave(int name) {
+    Seat s = find(name);
+    if (s == null) return;
+    if (s.previous == null) first = s.next; else s.previous.next = s.next;
+    if (s.next != null) s.next.previous = s.previous;
+    moves++;
+  }
+})";
+constexpr const char* kStaleLink = "s/s.next.previous = s.previous//";
+
+class Walks : public ::testing::Test {
+ protected:
+  void SetUp() override { HS_NEEDS_JUNIT(); }
+
+  [[nodiscard]] ToolRun run(const std::string& line) const {
+    return folder_.run(R"(unset HEAPSUM_SECOND_OPINION
+bounded() { heapsum "$@" --timeout 0 --max-work 600000; }
+export CLASSPATH=classes:/usr/share/java/junit4.jar
+)" + line);
+  }
+  /// Writes old/S.java, and new/S.java with the edit of a sed script.
+  void versions(const std::string& source, const std::string& edit) const {
+    folder_.write("old/S.java", source);
+    ASSERT_EQ(run("mkdir -p new && sed '" + edit + "' old/S.java > new/S.java").exit_code, 0);
+  }
+
+  InputFolder folder_;
+};
+
+TEST_F(Walks, AStaleLinkIsShownAsCallsInAShortReportWhateverTheThreads) {
+  versions(kLine, kStaleLink);
+  const ToolRun one = run("bounded equiv old new --fail-on bug -j 1");
+  EXPECT_TRUE(ends(one, 10, "  calls "));
+  EXPECT_TRUE(one.out.starts_with("new/S.java:13: difference")) << one.out;
+  EXPECT_LE(std::ranges::count(one.out, '\n'), 40);
+  EXPECT_EQ(run("bounded equiv old new --fail-on bug -j 3").out, one.out);
+}
+
+TEST_F(Walks, AHandleIsUsedAfterItsContainerHasChanged) {
+  versions(R"(public class S {
+      public static final class Ticket {
+        private boolean valid = true;
+        private Ticket() {}
+        public int use() { if (!valid) throw new IllegalStateException(); valid = false; return 1; }
+      }
+      private Ticket latest;
+      public Ticket issue() { return latest = new Ticket(); }
+      public void revoke() { if (latest != null) latest.valid = false; latest = null; }
+    })",
+           "s/latest.valid = false//");
+  EXPECT_TRUE(ends(run("bounded equiv old new --fail-on bug"), 10, "ticket.use()"));
+}
+
+TEST_F(Walks, ALambdaCollectsWhatStaticStateHasKept) {
+  versions(R"(public class S {
+      private static int last, before;
+      public static void note(int n) { before = last; last = n; }
+      public static void forget() { last = 0; before = 0; }
+      public static void replay(java.util.function.IntConsumer to) { to.accept(before); }
+    })",
+           "s/before = 0;//");
+  EXPECT_TRUE(ends(run("bounded equiv old new --fail-on bug"), 10, "S.replay("));
+}
+
+TEST_F(Walks, ATestNoticesAStaleLinkAndTheReportNamesAWriteThatNothingReads) {
+  versions(kLine, kStaleLink);
+  const ToolRun made = run("bounded testgen old/S.java");
+  ASSERT_TRUE(ends(made, 0, "noticed by no test of calls\n  S.java:17: moves\n"));
+  EXPECT_FALSE(says(made, "left out")) << made.out;
+  EXPECT_TRUE(ends(run("javac --release 8 -d classes new/S.java heapsum-tests/STest.java && "
+                       "java org.junit.runner.JUnitCore STest"),
+                   1, "AssertionError"));
+}
+
+TEST_F(Walks, AClassWithoutMethodsGetsTestsOfWhatItInherits) {
+  versions(R"(public class S { private int sum; public void add(int n) { sum += n; }
+      public boolean isAbove(int n) { if (sum == n + 7) return false; return sum > n; } })",
+           "s/if (sum == n + 7) return false;//");
+  folder_.write("old/H.java", "public class H extends S { }");
+  ASSERT_TRUE(
+      ends(run("javac -g -d built old/*.java && bounded testgen H -cp built"), 0, "HTest.java"));
+  EXPECT_TRUE(ends(run("javac -d classes new/S.java old/H.java heapsum-tests/HTest.java && "
+                       "java org.junit.runner.JUnitCore HTest"),
+                   1, "AssertionError"));
+}
+
+TEST_F(Walks, ScanFindsACrashAfterGrowingAndShrinkingAndNoneInTheCorrectClass) {
+  versions(R"(public class S {
+      private static final class Block { Block below; int used; }
+      private Block top = new Block(), spare;
+      private int size;
+      public void push() {
+        if (top.used == 6) {
+          Block b = spare;
+          if (b == null) { b = new Block(); b.below = top; } else { b.below = top; }
+          spare = null;
+          top = b;
+        }
+        top.used++; size++;
+      }
+      public void pop() {
+        if (size == 0) return;
+        if (top.used == 0) { spare = top; top = top.below; spare.below = null; }
+        top.used--; size--;
+      }
+    })",
+           "s/else { b.below = top; }//");
+  EXPECT_TRUE(ends(run("bounded scan old/S.java"), 0, "no bug found"));
+  EXPECT_TRUE(ends(run("bounded scan new/S.java"), 10, "S.java:17: bug"));
+}
+
+}  // namespace
+}  // namespace heapsum::testing::walks_test

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+// The methods of the program that a call outside it may run: overrides of foreign methods, and lambdas.
+//
+// Each such method has *hooks*, by the type that declares it, and the table of the JDK says which hooks a call may use. That
+// alone bounds the callbacks from above. A trace of the operands then picks those that the program's own code brings about.
+#pragma once
+
+#include <heapsum/analysis/calls.hpp>
+
+#include "objects.hpp"
+
+namespace heapsum::analysis {
+
+enum class Hook : std::uint8_t {
+  text,        // toString, and hashCode, which that of Object calls
+  comparison,  // equals, hashCode and compareTo
+  function,    // of Comparator and java.util.function
+  container,   // of collections, maps and their entries
+  iteration,   // of Iterable and the iterators
+  task,        // of Runnable, AutoCloseable and the like, and of libraries
+  value,       // of any other type of the JDK, such as CharSequence or OutputStream
+};
+using Hooks = Flags<Hook>;
+
+/// A call of a method that the own classes do not have.
+struct ForeignCall {
+  Hooks hooks{};
+  bool is_described = true;
+};
+
+class Callbacks {
+ public:
+  explicit Callbacks(Code& code) : code_(code) {}
+
+  /// Takes a call or an invokedynamic. It has no hooks if it stays in the program.
+  ForeignCall foreign_call(const Point& at);
+  /// Returns the call that a method reference makes.
+  ForeignCall foreign_call(const Function& function);
+
+  std::vector<Target> assumed(Hooks hooks);
+  /// Returns the lambdas that a call on an interface of the program may run.
+  std::vector<Target> implementing(const classfile::MethodRef& ref);
+  /// Returns those targets of both kinds whose objects flow to the instruction.
+  const std::vector<Target>& evident(const Point& at);
+  /// Returns the hooks by which the method may be called back; nothing if it is not a callback.
+  std::optional<Hooks> hooks_of(const classfile::Method& method);
+
+ private:
+  struct Callback {
+    Target target;
+    Hooks hooks;
+    std::string_view name, descriptor;
+  };
+
+  ForeignCall foreign_call(const classfile::MethodRef& ref, classfile::Opcode op,
+                           const std::vector<bool>& is_inert);
+  Hooks hooks_used_by(const std::string& owner, const classfile::MethodRef& ref,
+                      const std::vector<bool>& is_inert);
+  Hooks hooks_declared_by(const Klass& type, std::string_view name);
+  Hooks with_iteration(Hooks hooks);
+  const std::vector<Callback>& all();
+  const std::vector<Callback>& of(const Klass& k);
+  const std::vector<Callback>& of(const Function& function);
+  bool is_evident(const Point& at, std::size_t word, const TracedObject& object,
+                  const Callback& callback);
+  std::vector<const Callback*> of(const TracedObject& object);
+
+  Code& code_;
+  std::optional<std::vector<Callback>> all_{};
+  std::unordered_map<const classfile::Method*, Hooks> hooks_{};
+  std::unordered_map<const void*, std::vector<Callback>> by_object_{};
+  std::unordered_map<const classfile::Instruction*, std::vector<Target>> evident_{};
+};
+
+}  // namespace heapsum::analysis

@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "built_inputs.hpp"
+
+#include <fmt/format.h>
+
+#include <heapsum/apps/check/callers.hpp>
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/drivers/sequence_driver.hpp>
+#include <heapsum/report/built.hpp>
+#include <heapsum/task/ladder.hpp>
+#include <heapsum/verdict/findings.hpp>
+
+#include "java/reached.hpp"
+
+namespace heapsum::check {
+namespace {
+
+constexpr std::string_view kMainOfClass = "main([Ljava/lang/String;)V";
+constexpr Work kWorkOfBuiltClass = 20'000'000;
+/// A class of a large project gets at least this, while time and work remain. Equal shares would decide none.
+constexpr std::size_t kMostSharesOfClasses = 20;
+
+bool has_run(const programs::Entry& entry, const classfile::Method& m,
+             const closure::Evidence& found) {
+  return found.called.contains(&m) ||
+         (m.code && std::ranges::any_of(m.code->line_numbers, [&](const classfile::LineNumber& at) {
+            return found.lines.contains({entry.owner, at.line});
+          }));
+}
+
+}  // namespace
+
+void use_built_inputs(programs::Wanted& wanted, Settings& settings) {
+  wanted.has_lawful_elements = true;
+  settings.has_built_inputs = true;
+  settings.accepted = task::kAllBounds;
+  settings.accepted.calls = true;
+  if (!settings.failing) settings.failing = {report::Label::bug};
+}
+
+programs::Entry resolved_entry(const programs::TargetList& list, std::size_t at,
+                               const Budget& budget) {
+  if (list.project->wanted().entry.empty()) return list.methods[at];
+  const auto target = list.target(at, {.budget = budget, .extent = {}});
+  if (!target) return list.methods[at];
+  const lower::JavaNames& names = target.value()->java.value();
+  return {names.entry_owner, names.entry_method + names.entry_descriptor};
+}
+
+BuiltInputs::BuiltInputs(const programs::TargetList& list, const Settings& settings,
+                         task::Deadline end, jvm::Machine* java)
+    : list_(list),
+      settings_(settings),
+      end_(end),
+      searcher_(list, settings, end, java),
+      stateless_(list) {
+  std::vector<std::size_t> numbers;
+
+  for (std::size_t at = 0; at < list.methods.size(); ++at) {
+    const programs::Entry entry = resolved_entry(list, at, settings.how.budget.until(end));
+    // The list also has the methods that subclasses in other files inherit.
+    if (!has_entry() && !std::ranges::binary_search(list.project->classes(), entry.owner)) continue;
+    const std::size_t cut = std::min(entry.method.find('('), entry.method.size());
+    const auto place = searcher_->api().hierarchy().method(entry.owner, entry.method.substr(0, cut),
+                                                           entry.method.substr(cut));
+    // Lowering says what is wrong with an entry that names no method.
+    if (place ? closure::is_stateless(searcher_->api(), *place->owner->file, *place->method)
+              : searcher_->applies_to(entry.owner)) {
+      numbers.push_back(at);
+
+    } else {
+      classes_[searcher_->structure_of(entry.owner)].push_back(
+          {entry, place ? place->method : nullptr});
+    }
+  }
+  // The `main` beside a structure is one more of its callers.
+  std::erase_if(numbers, [&](std::size_t at) {
+    const programs::Entry& entry = list.methods[at];
+    if (entry.method != kMainOfClass || !classes_.contains(entry.owner) ||
+        !closure::is_linked(searcher_->api(), entry.owner))
+      return false;
+    grounds_.unchecked.insert({name_of(entry), "it is a caller of the class; --entry checks it"});
+    return true;
+  });
+  // The search builds the objects of local classes, with what they capture.
+  std::erase_if(stateless_.left_out, [&](const programs::LeftOut& method) {
+    std::string owner = method.entry.substr(0, method.entry.rfind('.'));
+    std::ranges::replace(owner, '.', '/');
+    const std::string around = closure::structure_of(searcher_->api(), owner);
+    return around != owner && classes_.contains(searcher_->structure_of(around));
+  });
+  stateless_.methods.clear();
+  for (const std::size_t at : numbers) stateless_.methods.push_back(list.methods[at]);
+  stateless_.target = [&list, numbers](std::size_t at, const lower::Demand& demand) {
+    return list.target(numbers[at], demand);
+  };
+}
+
+std::vector<CheckedMethod> BuiltInputs::check() {
+  if (settings_.callers != nullptr && settings_.has_second_opinion) settings_.callers->sample({});
+  task::Reporter reporter(settings_.on_progress, classes_.size());
+  std::size_t left = classes_.size();
+  for (auto& [owner, rows] : classes_) {
+    reporter.doing(classfile::java_name(owner));
+    check_class(owner, rows, left--);
+    reporter.ended();
+  }
+  add_seeded_calls();
+  std::vector<CheckedMethod> all;
+  for (auto& [owner, rows] : classes_)
+    for (Row& row : rows)
+      all.push_back({.table = std::move(row.table), .work = std::exchange(work_, 0)});
+  for (const std::string& name : list_.project->wanted().assumed)
+    if (!invariants_.contains(name))
+      all.push_back({verdict::unexplored(name, "no caller holds an object for this invariant")});
+  return all;
+}
+
+void BuiltInputs::check_class(const std::string& owner, std::vector<Row>& rows,
+                              std::size_t classes_left) {
+  const std::size_t shares = std::min(classes_left, kMostSharesOfClasses);
+  closure::Request request{.owner = owner,
+                           .most_work = kWorkOfBuiltClass,
+                           .aim = closure::Aim::any_failure,
+                           .invariants = list_.project->wanted().assumed};
+  if (const auto most = settings_.how.budget.work())
+    request.most_work = (*most - std::min(*most, work_)) / shares;
+  if (has_entry()) request.methods = {rows[0].method};
+  task::Deadline end = end_;
+  if (end) end = task::Clock::now() + (*end - task::Clock::now()) / static_cast<int>(shares);
+  closure::Evidence found{owner};
+  if (request.most_work == 0 || settings_.how.budget.until(end).is_over())
+    found.obstacles = {
+        {closure::Rule::only_size_cuts, {}, "the limits left nothing for this class"}};
+  else if (!searcher_->applies_to(owner))
+    found.obstacles = {
+        {closure::Rule::only_size_cuts,
+         {},
+         "--inputs built does not apply to a class with contracts, or with --unknown"}};
+  else
+    found = searcher_->search(std::move(request), end);
+  work_ += found.work;
+  invariants_.insert(found.invariants.begin(), found.invariants.end());
+  if (found.doubts(nullptr).empty() && found.failures.empty() && !has_entry())
+    std::erase_if(rows, [&](const Row& row) {
+      if (has_run(row.entry, *row.method, found)) return false;
+      grounds_.unchecked.insert({name_of(row.entry), "no public call runs it"});
+      return true;
+    });
+  for (Row& row : rows) row.table = table_of(row, found);
+  // An inherited method has no row, so the first one stands for it.
+  for (const closure::Reached& failure : found.failures)
+    if (const auto own = std::ranges::find(rows, failure.method, &Row::method);
+        failure.confirmed && !failure.is_odd)
+      add_bug(*failure.confirmed, verdict::Confirmed::By::path, own == rows.end() ? rows[0] : *own);
+  if (std::ranges::none_of(rows, [](const Row& row) {
+        return row.table.verdict() == report::Verdict::within_bounds;
+      }))
+    return;
+  grounds_.trusted.merge(found.trusted);
+  for (const std::string& helper : found.helpers)
+    grounds_.unchecked.insert({helper, "it runs only within public calls"});
+}
+
+verdict::Table BuiltInputs::table_of(const Row& row, const closure::Evidence& found) const {
+  using Kind = report::Gap::Kind;
+  const std::vector<Row>& rows = classes_.at(found.owner);
+  const bool is_called = found.called.contains(row.method);
+  std::vector<closure::Obstacle> doubts =
+      found.doubts(is_called && (has_entry() || &row != rows.data()) ? row.method : nullptr);
+  if (!is_called && doubts.empty() && (has_entry() || !found.failures.empty()))
+    doubts.push_back({closure::Rule::only_size_cuts, name_of(row.entry),
+                      "is not a public call, and runs only within others"});
+  verdict::Searched search{.gaps = {{Kind::heaps, {}, true}}};
+  search.row.entry = name_of(row.entry);
+  search.row.options.mode = report::kBuiltMode;
+  search.row.options.has_lawful_elements = true;
+  search.row.options.max_work = settings_.how.budget.max_work;
+  if (settings_.how.budget.timeout_seconds > 0)
+    search.row.options.timeout_seconds = settings_.how.budget.timeout_seconds;
+  report::StateSearch states{classfile::java_name(found.owner), found.nodes, found.states};
+  for (const closure::Obstacle& doubt : doubts) {
+    search.gaps.push_back({Kind::missing_input, doubt.sentence()});
+    if (!doubt.what.empty()) states.left_out.push_back(doubt.what);
+  }
+  if (!doubts.empty()) states.unmet = doubts[0].rule;
+  if (doubts.empty() && found.failures.empty() && (has_entry() || found.obstacles.empty()))
+    states.sentence = found.claim(has_entry() ? search.row.entry : "");
+  verdict::Table table;
+  table.add(std::move(search));
+  table.add(verdict::Built{std::move(states)});
+  return table;
+}
+
+void BuiltInputs::add_bug(report::Defect bug, verdict::Confirmed::By by, Row& to) const {
+  if (list_.is_project())
+    bug.where.file = list_.project->source_of(verdict::failing_class(bug.cause.value()));
+  if (bug.where.text.empty()) bug.where.text = "this line";
+  const auto is_it = [&](const verdict::Confirmed& known) {
+    return verdict::is_same_failure(known.defect, bug);
+  };
+  if (settings_.ignored.contains(bug.kind) || std::ranges::any_of(to.table.confirmed(), is_it))
+    return;
+  bug.label = report::Label::bug;
+  bug.label_reason = "calls reach it";
+  bug.entry = name_of(to.entry);
+  bug.call = bug.made_by.back();
+  bug.condition = {"the input is this counterexample"};
+  // The input of a driver means nothing to people.
+  bug.input.reset();
+  bug.heap = {};
+  if (settings_.on_defect) settings_.on_defect(bug);
+  if (settings_.on_interim) {
+    report::CheckFindings so_far;
+    so_far.defects = {bug};
+    mark_excused(settings_, {so_far.defects.data()});
+    settings_.on_interim(so_far);
+  }
+  to.table.add(verdict::Confirmed{std::move(bug), by});
+}
+
+/// They go beyond the bounds, and into the members that the search left out. They support no verdict.
+void BuiltInputs::add_seeded_calls() {
+  if (settings_.callers == nullptr || !settings_.has_second_opinion ||
+      !list_.project->wanted().unknown.empty())
+    return;
+  const auto has_bug = [](const Row& row) { return !row.table.confirmed().empty(); };
+  std::set<programs::Entry> open;
+  for (const auto& [owner, rows] : classes_)
+    for (const Row& row : rows)
+      if (row.table.verdict() == report::Verdict::inconclusive &&
+          std::ranges::none_of(rows, has_bug))
+        open.insert(row.entry);
+  settings_.callers->search(open);
+  for (const ReachedBug& bug : settings_.callers->bugs())
+    for (auto& [owner, rows] : classes_)
+      if (const auto row = std::ranges::find(rows, bug.entry, &Row::entry); row != rows.end())
+        add_bug(bug.defect, verdict::Confirmed::By::calls, *row);
+      else if (bug.entry.owner == owner && !rows.empty() && bug.entry.method != kMainOfClass &&
+               std::ranges::count(stateless_.methods, bug.entry) == 0 && !has_entry())
+        add_bug(bug.defect, verdict::Confirmed::By::calls, rows[0]);
+}
+
+std::string BuiltInputs::name_of(const programs::Entry& entry) const {
+  return list_.is_project() ? entry.shown()
+                            : fmt::format("{}.{}", drivers::short_name(entry.owner),
+                                          entry.method.substr(0, entry.method.find('(')));
+}
+
+void BuiltInputs::add_grounds(report::Grounds& grounds) const {
+  if (classes_.empty()) return;
+  grounds.trusted.insert(grounds_.trusted.begin(), grounds_.trusted.end());
+  grounds.unchecked = grounds_.unchecked;
+}
+
+}  // namespace heapsum::check

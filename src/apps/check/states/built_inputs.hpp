@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// --inputs built: the search of states gives the verdicts of all methods that need a state (docs/linked.md).
+#pragma once
+
+#include "built_states.hpp"
+
+namespace heapsum::check {
+
+class BuiltInputs {
+ public:
+  BuiltInputs(const programs::TargetList& list, const Settings& settings, task::Deadline end,
+              jvm::Machine* java);
+
+  /// The static methods without a state, which are checked on all inputs.
+  [[nodiscard]] const programs::TargetList& stateless() const { return stateless_; }
+  /// Returns the evidence about the other methods.
+  std::vector<CheckedMethod> check();
+  void add_grounds(report::Grounds& grounds) const;
+
+ private:
+  struct Row {
+    programs::Entry entry;
+    const classfile::Method* method = nullptr;
+    verdict::Table table{};
+  };
+
+  void check_class(const std::string& owner, std::vector<Row>& rows, std::size_t classes_left);
+  [[nodiscard]] verdict::Table table_of(const Row& row, const closure::Evidence& found) const;
+  void add_bug(report::Defect bug, verdict::Confirmed::By by, Row& to) const;
+  void add_seeded_calls();
+  [[nodiscard]] std::string name_of(const programs::Entry& entry) const;
+  [[nodiscard]] bool has_entry() const { return !list_.project->wanted().entry.empty(); }
+
+  const programs::TargetList& list_;
+  const Settings& settings_;
+  const task::Deadline end_;
+  CheckSearcher searcher_;
+  programs::TargetList stateless_;
+  std::map<std::string, std::vector<Row>> classes_{};
+  std::set<std::string> invariants_{};  // that ran
+  report::Grounds grounds_{};
+  Work work_ = 0;
+};
+
+}  // namespace heapsum::check

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <functional>
+
+#include <heapsum/apps/check/states.hpp>
+#include <heapsum/classfile/bytecode.hpp>
+
+namespace heapsum::check {
+namespace {
+
+constexpr task::Work kWorkOfTrace = 300'000;
+constexpr std::uint32_t kUnwindOfTrace = closure::kMostNodes + 2;
+
+}  // namespace
+
+StateSearcher::StateSearcher(const programs::Project& project, const Labeller& labeller,
+                             programs::Access access, Attempt attempt)
+    : project_(project),
+      labeller_(labeller),
+      api_(project.class_path(), {}, access),
+      attempt_(std::move(attempt)) {
+  attempt_.how.budget.max_paths.reset();
+  attempt_.how.budget.max_work = attempt_.how.budget.work_share = kWorkOfTrace;
+  attempt_.how.limits.unwind = kUnwindOfTrace;
+  attempt_.how.limits.max_array_length = closure::kChosenLength;
+}
+
+bool StateSearcher::applies_to(const std::string& owner) const {
+  return project_.wanted().unknown.empty() && !project_.subject(owner)->has_contracts();
+}
+
+std::string StateSearcher::structure_of(const std::string& owner) {
+  const std::string own = closure::structure_of(api_, owner), outer = own.substr(0, own.rfind('$'));
+  const bool is_part = closure::is_linked(api_, outer) && !api_.hierarchy().is_below(own, outer) &&
+                       !api_.find(outer)->flags.is_abstract();
+  return is_part ? closure::structure_of(api_, outer) : own;
+}
+
+closure::Evidence StateSearcher::search(closure::Request request, task::Deadline end) {
+  request.budget = attempt_.how.budget.until(end);
+  request.is_library = attempt_.is_library;
+  request.label = std::bind_front(&StateSearcher::label, this);
+  request.replay = std::bind_front(&StateSearcher::replayed, this);
+  const cage::Scratch folder = cage::temporary_folder();
+  return closure::close(api_, drivers::Drivers(api_, project_.place(), {}, folder.path()), request);
+}
+
+report::Label StateSearcher::label(const report::Cause& cause) const {
+  report::Defect d{};
+  d.cause = cause;
+  labeller_.label(d);
+  return d.label.value_or(report::Label::unreached_state);
+}
+
+/// A running JVM copies a folder only once, so each driver gets its own.
+closure::Replayed StateSearcher::replayed(const drivers::Driver& driver, const closure::Site& site,
+                                          const drivers::Callable& last) {
+  const cage::Scratch& folder = folders_.emplace_back(cage::temporary_folder());
+  const drivers::Drivers drivers(api_, project_.place(), {}, folder.path());
+  drivers.install(driver);
+  const bool is_invariant = site.thrown == closure::kBrokenInvariant;
+  const bool is_private =
+      is_invariant && api_.hierarchy()
+                          .method(last.name.owner, last.name.name, last.name.descriptor)
+                          .value()
+                          .method->flags.is_private();
+  Attempt attempt = attempt_;
+  if (is_private) attempt.java = nullptr;
+  if (attempt.java != nullptr) attempt.java->use(drivers.class_path());
+  attempt.is_wanted = [&](const report::Defect& d) {
+    if (!d.cause) return false;
+    if (is_invariant) return !d.cause->thrown.empty();
+    if (site.thrown.empty()) return d.cause->thrown.empty();
+    return closure::site_of(*d.cause) == site && label(*d.cause) == report::Label::unreached_state;
+  };
+  Attempted found = attempt_driver(drivers, driver, attempt);
+  const auto at = std::ranges::find_if(found.defects, attempt.is_wanted);
+  if (at == found.defects.end()) return {{}, found.work};
+  if (is_invariant) blame_invariant(*at, site, last);
+  if (is_private) at->why_no_jvm = "a JVM lets no caller run a private invariant";
+  return {std::move(*at), found.work};
+}
+
+void StateSearcher::blame_invariant(report::Defect& d, const closure::Site& site,
+                                    const drivers::Callable& invariant) {
+  const auto& [owner, line] = site.line;
+  d.kind = report::OutcomeKind::invariant;
+  d.exception.clear();
+  d.thrown_at.reset();
+  d.where = {line, 0, invariant.name.name + "()",
+             std::string(api_.find(owner)->source_file.value_or(""))};
+  d.cause = {.stack = {{owner, invariant.name.name, line, true}},
+             .thrown = "java/lang/AssertionError"};
+  d.scenario.outcome.exception = "java.lang.AssertionError";
+}
+
+}  // namespace heapsum::check

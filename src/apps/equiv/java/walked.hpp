@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// Random walks on both versions, and the subjects that their differences belong to.
+#pragma once
+
+#include "pooled.hpp"
+
+namespace heapsum::equiv {
+
+struct WalkedVersions {
+  const Versions& versions;
+  const Settings& settings;
+  programs::Api& api;  // of the old version
+  calls::Pool &before, &after;
+  const calls::Hints& hints;
+  /// Gets each difference as soon as it is confirmed, with the likeliest subject.
+  std::function<void(std::size_t, ShownByCalls)> on_difference;
+};
+
+/// Walks these top-level classes, of which the first get the most work.
+void walk_both(const WalkedVersions& both, const std::vector<std::string>& classes, task::Work most,
+               const cage::Patience& patience);
+
+}  // namespace heapsum::equiv

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "walks.hpp"
+
+#include <algorithm>
+
+#include <heapsum/calls/walks.hpp>
+
+namespace heapsum::scan {
+namespace {
+
+/// A long run may be a recursion that tries all cases.
+bool may_end(const jvm::Walk& walk) {
+  const auto& stack = walk.failure->stack;
+  return walk.failure->exception.empty() && !stack.empty() &&
+         std::ranges::count(stack, stack[0].method, &jvm::FailedRun::Frame::method) > 1;
+}
+
+Failed failure_of(const jvm::Walk& walk, const ConcreteContext& context,
+                  const check::Attempt& attempt) {
+  Failed failed{.oddity = drivers::Oddity{}, .subject = walk.failure->subject};
+  report::Defect& d = failed.defect;
+  if (walk.failure->exception == drivers::kBrokenLaw) {
+    d.label = report::Label::broken_law;
+    d.values = {walk.failure->message};
+  } else {
+    d = defect_of(*walk.failure, context.collection, attempt);
+    d.cause->filled_fields.emplace();  // nothing shows that the calls have set a field
+  }
+  d.is_on_jvm = true;
+  d.replayed_on = "a Java virtual machine";
+  for (const jvm::Walk::Call& call : walk.calls)
+    d.scenario.statements.push_back(call.statement + ";");
+  return failed;
+}
+
+}  // namespace
+
+std::optional<jvm::WalkWish> walks_for(const Group& group, const std::string& of_class,
+                                       const drivers::LawCase* law) {
+  using Aim = jvm::WalkWish::Aim;
+  programs::Api& api = *group.api;
+  // Only the machine knows which clause of a contract a line belongs to.
+  if (!group.clauses.empty() ||
+      std::ranges::count(calls::walked_classes(api, of_class), of_class) == 0)
+    return {};
+  jvm::WalkWish wish = calls::walks_of(api, of_class, law != nullptr ? Aim::law : Aim::failures, 0);
+  for (const programs::Producer& p : api.open_producers(of_class, programs::package_of(of_class)))
+    if (p.method != nullptr && !p.needs_receiver() && p.yields == of_class)
+      wish.names.insert(calls::goal_of(
+          {std::string(p.owner->name), std::string(p.method->name).append(p.method->descriptor)}));
+  return wish.names.empty() ? std::nullopt : std::optional(wish);
+}
+
+Found run_walks(const ConcreteContext& context, const Search& search,
+                const check::Attempt& attempt) {
+  Found found;
+  const jvm::Fuzzed fuzzed =
+      context.fuzzer.walk(*search.walks, attempt.how.budget.until(attempt.deadline));
+  if (is_last(fuzzed, found) && fuzzed.walks.empty()) return found;
+  for (const Goal& goal : search.goals) found.goals.push_back({goal});
+  for (const jvm::Walk& walk : fuzzed.walks) {
+    if (fuzzed.is_refused || !walk.failure || is_of_environment(*walk.failure) || may_end(walk))
+      continue;
+    auto last = found.goals.begin();
+    for (const jvm::Walk::Call& call : walk.calls)
+      if (const programs::Entry entry = calls::entry_of(call);
+          !search.goals[0].wish.law && entry.owner == search.walks->of)
+        last = std::ranges::find(found.goals, entry.method,
+                                 [](const Reached& one) { return one.goal.wish.method; });
+    if (last != found.goals.end()) last->failures.push_back(failure_of(walk, context, attempt));
+  }
+  return found;
+}
+
+}  // namespace heapsum::scan

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <heapsum/calls/walks.hpp>
+
+#include <algorithm>
+
+#include <heapsum/analysis/calls.hpp>
+#include <heapsum/calls/shared_state.hpp>
+
+namespace heapsum::calls {
+namespace {
+
+constexpr std::size_t kMostWalkedClasses = 3;
+
+/// Earlier calls can matter: the class has fields, or its methods take objects of the program.
+bool has_history(programs::Api& api, const classfile::ClassFile& c) {
+  const auto has_state = [&](const classfile::Klass* k) {
+    return k->file != nullptr &&
+           std::ranges::any_of(k->file->fields, [&](const classfile::Field& f) {
+             return !f.flags.is_static() ||
+                    (k->file == &c && !f.type.is_array() && is_shared_state(c, f));
+           });
+  };
+  const auto takes_objects = [&](const classfile::Method& m) {
+    return std::ranges::any_of(m.type->parameters, [&](const classfile::FieldType& type) {
+      return api.calls().is_own(type.class_name);
+    });
+  };
+  return std::ranges::any_of(api.hierarchy().above_of(std::string(c.name)), has_state) ||
+         std::ranges::any_of(c.methods, takes_objects);
+}
+
+/// Returns the superclasses in the project or the package of the class, with their nested classes.
+std::set<std::string> inherited_classes(programs::Api& api, const std::string& of_class) {
+  std::set<std::string> all;
+  for (const classfile::Klass* k : api.hierarchy().above_of(of_class))
+    if (k->file != nullptr && (api.calls().is_own(k->name) ||
+                               programs::package_of(k->name) == programs::package_of(of_class)))
+      for (const classfile::ClassFile* c : api.nest(k->name)) all.emplace(c->name);
+  return all;
+}
+
+}  // namespace
+
+std::vector<std::string> walked_classes(programs::Api& api, const std::string& top_level) {
+  std::vector<std::string> all;
+  const std::string package = programs::package_of(top_level);
+  const auto add = [&](const classfile::ClassFile& c) {
+    const auto starts_walk = [&](const classfile::Method& m) {
+      return (m.flags.is_static() || (m.name == "<init>" && !c.flags.is_abstract())) &&
+             m.name != "main" && !m.flags.is_protected() && api.is_open(c, m, package);
+    };
+    if (all.size() < kMostWalkedClasses && !classfile::is_of_the_runtime(c.name) &&
+        !c.flags.is_enum() && std::ranges::count(all, c.name) == 0 &&
+        std::ranges::any_of(c.methods, starts_walk) && has_history(api, c))
+      all.emplace_back(c.name);
+  };
+  const std::vector<const classfile::ClassFile*> nest = api.nest(top_level);
+  if (nest.empty()) return all;
+  add(*nest.front());
+  if (!all.empty() && !nest.front()->flags.is_abstract()) return all;
+  for (const classfile::Klass* k : api.calls().subtypes(top_level)) add(*k->file);
+  if (all.empty())
+    for (const classfile::ClassFile* c : nest) add(*c);
+  return all;
+}
+
+jvm::WalkWish walks_of(programs::Api& api, const std::string& of_class, jvm::WalkWish::Aim aim,
+                       task::Work work) {
+  jvm::WalkWish wish{aim, of_class, work};
+  // A helper of public methods has preconditions that a walk does not know.
+  programs::Api outer(api.hierarchy().path(), {of_class}, programs::Access::outermost);
+  for (const programs::Entry& entry : entries_of(api, classfile::top_level(of_class))) {
+    const std::string_view method = entry.method;
+    const auto m = api.hierarchy().method(entry.owner, method.substr(0, method.find('(')),
+                                          method.substr(method.find('(')));
+    if (m && !m->method->flags.is_protected() && !m->method->flags.is_public() &&
+        outer.is_open(*m->owner->file, *m->method, programs::package_of(of_class)))
+      wish.open.insert(goal_of(entry));
+  }
+  return wish;
+}
+
+programs::Entry entry_of(const jvm::Walk::Call& call) {
+  const std::size_t dot = call.member.find('.');
+  return {call.member.substr(0, dot), call.member.substr(dot + 1)};
+}
+
+std::vector<drivers::JavaStatement> statements_of(const std::vector<jvm::Walk::Call>& calls) {
+  std::vector<drivers::JavaStatement> all;
+  all.reserve(calls.size());
+  for (const jvm::Walk::Call& call : calls)
+    all.push_back(
+        {call.statement, drivers::Role::tested, call.expression, call.result, call.variable});
+  return all;
+}
+
+Sequence sequence_of(const jvm::Walk& walk) {
+  return {.entry = entry_of(walk.calls[walk.focus]),
+          .statements = statements_of(walk.calls),
+          .walk = walk};
+}
+
+task::Work Pool::walk_for_tests(const std::vector<programs::Entry>& entries, task::Work work,
+                                const cage::Patience& patience) {
+  std::vector<std::string> classes = walked_classes(api_, class_);
+  std::erase_if(classes, [&](const std::string& name) {
+    return programs::package_of(name) != programs::package_of(class_);
+  });
+  task::Work spent = 0;
+  for (const std::string& name : classes) {
+    jvm::WalkWish wish = walks_of(api_, name, jvm::WalkWish::Aim::tests, work / classes.size());
+    wish.names = goals_;
+    for (const Sequence& known : sequences_)
+      for (const std::string& fault : known.shown) wish.names.insert("shows " + fault);
+    for (const Write& write : branches_.writes())
+      wish.watched.insert(write.name.substr(0, write.name.find('.')));
+    wish.watched.merge(inherited_classes(api_, name));
+    const jvm::Fuzzed found = fuzzer_.walk(wish, patience);
+    spent += found.work;
+    for (const jvm::Walk& walk : found.walks) {
+      Sequence& sequence = sequences_.emplace_back(calls::sequence_of(walk));
+      sequence.shown.insert(walk.names.begin(), walk.names.end());
+      // The test of an iterator counts for the method that has returned it.
+      sequence.entry = entries.at(0);
+      for (const jvm::Walk::Call& call : std::span(walk.calls).first(walk.focus + 1))
+        if (const auto at =
+                std::ranges::find(entries, entry_of(call).method, &programs::Entry::method);
+            at != entries.end())
+          sequence.entry = *at;
+    }
+  }
+  return spent;
+}
+
+}  // namespace heapsum::calls

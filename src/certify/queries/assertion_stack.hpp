@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// The scopes of an incremental solver. It keeps the formulas that a query shares with the one before, and introduces each term
+// with its axiom in the first scope that needs it. Z3 and the written certificate both get their assertions from here.
+#pragma once
+
+#include "vocabulary.hpp"
+
+namespace heapsum::certify {
+
+class AssertionStack {
+ public:
+  explicit AssertionStack(Vocabulary& words) : words_(words) {}
+  AssertionStack(const AssertionStack&) = delete;
+  AssertionStack& operator=(const AssertionStack&) = delete;
+  virtual ~AssertionStack() = default;
+
+ protected:
+  /// Makes these formulas the asserted ones.
+  void move_to(std::span<const Term> formulas);
+  [[nodiscard]] Vocabulary& words() const { return words_; }
+  /// The terms of the open scopes, operands first.
+  [[nodiscard]] const std::vector<Term>& defined() const { return defined_; }
+
+ private:
+  virtual void push() = 0;
+  virtual void pop(std::size_t scopes) = 0;
+  virtual void define(Term t) = 0;
+  virtual void add(Term formula) = 0;
+  void add_with_axioms(Term formula);
+
+  Vocabulary& words_;
+  std::vector<std::pair<Term, std::size_t>>
+      scopes_;  // a formula, and how many terms were defined before it
+  std::vector<Term> defined_;
+  std::vector<bool> is_defined_;
+};
+
+/// The text of a node in the export. Throws Undecided if SMT-LIB has no such operation.
+std::string smt_text(const TermTable& terms, const Node& node, std::vector<std::string> operands);
+
+}  // namespace heapsum::certify

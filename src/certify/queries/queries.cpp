@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "queries/queries.hpp"
+
+namespace heapsum::certify {
+namespace {
+
+/// The other checks of the path go on after this.
+struct NoAnswer : Undecided {
+  NoAnswer() : Undecided("Z3 gave no answer within its limit") {}
+};
+
+}  // namespace
+
+Queries::Queries(Vocabulary& words, const Options& options, Counts& counts)
+    : words_(words), options_(options), counts_(counts) {
+  if (options.certificate != nullptr)
+    script_ = std::make_unique<Script>(words, *options.certificate);
+}
+
+void Queries::check_limits() const {
+  if (options_.budget.is_over() || (options_.max_work && counts_.work >= *options_.max_work))
+    throw Undecided("a limit stopped the run");
+}
+
+guard::Answer Queries::check(Numbers numbers, std::span<const Term> formulas) {
+  check_limits();
+  auto& kept = numbers == Numbers::exact ? exact_ : ordered_;
+  // Only a session that has answered is put back.
+  auto session = std::exchange(kept, nullptr);
+  if (!session)
+    session = std::make_unique<Z3Session>(words_, numbers, options_.budget, options_.work_of_query);
+  const guard::Answer answer = session->check(formulas);
+  if (options_.max_work) counts_.work += session->take_work();
+  if (answer == guard::Answer::unknown)
+    check_limits();
+  else
+    kept = std::move(session);
+  return answer;
+}
+
+std::optional<semantics::InputHeap> Queries::solve(std::span<const Term> formulas) {
+  try {
+    if (check(Numbers::ordered, formulas) == guard::Answer::unsat) return std::nullopt;
+    const guard::Answer answer = check(Numbers::exact, formulas);
+    if (answer == guard::Answer::unknown) throw NoAnswer();
+    return answer == guard::Answer::sat ? std::optional(exact_->input()) : std::nullopt;
+  } catch (const z3::exception& e) {
+    check_limits();
+    throw Undecided(std::string("Z3 failed: ") + e.msg());
+  }
+}
+
+std::optional<semantics::InputHeap> Queries::input_of(Prefix p) {
+  return solve(prefixes_.formulas(p));
+}
+
+std::optional<semantics::InputHeap> Queries::counterexample(Prefix p, Term claim,
+                                                            const Flaw& otherwise) {
+  if (claim == kTrue || !asked_.insert(Prefixes::key(p, claim)).second) return std::nullopt;
+  std::vector<Term> formulas = prefixes_.formulas(p);
+  formulas.push_back(words_.terms.negation(claim));
+  if (script_)
+    script_->write_query(formulas, "path " + std::to_string(otherwise.path) + ", sat if " +
+                                       std::string(sentence(otherwise.kind)));
+  std::optional<semantics::InputHeap> input;
+  try {
+    input = solve(formulas);
+    if (!input) ++counts_.refuted;
+  } catch (const NoAnswer& why) {
+    ++counts_.open[why.what()];
+  }
+  return input;
+}
+
+}  // namespace heapsum::certify

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// The queries of a certificate. Each is asked once, counted, and written to the script.
+#pragma once
+
+#include <unordered_set>
+
+#include <heapsum/certify/certifier.hpp>
+
+#include "queries/prefixes.hpp"
+#include "queries/script.hpp"
+#include "queries/z3_session.hpp"
+
+namespace heapsum::certify {
+
+class Queries {
+ public:
+  Queries(Vocabulary& words, const Options& options, Counts& counts);
+
+  Prefix extended(Prefix p, Term t) { return prefixes_.extended(p, t); }
+  /// Returns an input on which the prefix holds and the claim does not. A query without an answer is counted as open.
+  std::optional<semantics::InputHeap> counterexample(Prefix p, Term claim, const Flaw& otherwise);
+  /// Returns nothing if there is none. Throws Undecided.
+  std::optional<semantics::InputHeap> input_of(Prefix p);
+  /// Throws Undecided if a limit is reached.
+  void check_limits() const;
+
+ private:
+  guard::Answer check(Numbers numbers, std::span<const Term> formulas);
+  std::optional<semantics::InputHeap> solve(std::span<const Term> formulas);
+
+  Vocabulary& words_;
+  Options options_;
+  Counts& counts_;
+  Prefixes prefixes_;
+  std::unordered_set<std::uint64_t> asked_;
+  std::unique_ptr<Z3Session> ordered_, exact_;
+  std::unique_ptr<Script> script_;
+};
+
+}  // namespace heapsum::certify

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// The terms that the export states for a path, in the certificate's table.
+#pragma once
+
+#include <heapsum/certify/certifier.hpp>
+#include <heapsum/report/smt_terms.hpp>
+
+#include "reference/write_log.hpp"
+
+namespace heapsum::certify {
+
+class StatedPath {
+ public:
+  StatedPath(Vocabulary& words, const Claim& claim);
+
+  /// The conjuncts of the path's tests, oldest first.
+  struct Test {
+    Term holds;
+    bool is_of_fork;  // a hint, which is not trusted
+  };
+  [[nodiscard]] const std::vector<Test>& tests() const { return tests_; }
+  Term all_tests() { return term(graph_.tests); }
+  Term bounds() { return term(graph_.bounds); }
+  std::optional<Term> result();
+  /// Returns formulas which say together that the stated final heap is this one.
+  std::vector<Term> has_final_heap(WriteLog& heap);
+
+ private:
+  Term term(report::PathGraph::Index root);
+  Term translated(Node node);
+  void list_tests(const semantics::Config& ended);
+  Term agrees(WriteLog& heap, Term holder, ClassId of, FieldSlot slot);
+  Term agrees_on_allocated(WriteLog& heap, const report::PathGraph::Object& object);
+
+  Vocabulary& words_;
+  TermTable& terms_;
+  const report::PathGraph& graph_;
+  std::vector<Term> translated_;
+  std::vector<Test> tests_;
+  std::map<std::pair<ClassId, FieldSlot>, std::vector<report::smt::Store>> stores_;
+};
+
+}  // namespace heapsum::certify

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// Holds a finished search to the obligations that the code has, whichever members the surface has offered.
+#pragma once
+
+#include "surface.hpp"
+
+namespace heapsum::closure {
+
+/// `bounded` has the internal names of the classes for whose number of objects the search has dropped a state.
+std::vector<Obstacle> omissions(const Surface& surface, const Evidence& found,
+                                const std::set<std::string>& bounded);
+
+}  // namespace heapsum::closure

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// The code that the paths of a search have run, and the code that could fail or write if larger states or arguments reached it.
+#pragma once
+
+#include "run.hpp"
+
+namespace heapsum::closure {
+
+class CodeCoverage {
+ public:
+  explicit CodeCoverage(World& world) : world_(world) {}
+
+  [[nodiscard]] bool has(ExprId at) const {
+    return at.index() < has_run_.size() && has_run_[at.index()];
+  }
+  /// The run evaluates the expression, as the first of all.
+  void add(const Run& run, ExprId at);
+  /// The run begins the body of the method.
+  void enter(const Run& run, syntax::MethodId method);
+  /// Static state or a cut length limits the paths of a call whatever its operands are.
+  void bound_all_calls() { are_all_bounded_ = true; }
+
+  [[nodiscard]] const std::set<Line>& lines() const { return lines_; }
+  [[nodiscard]] bool has_recursion() const { return has_recursion_; }
+  /// Returns such code in the methods that ran with an array or a collection. For --inputs built, all of the structure counts.
+  [[nodiscard]] std::vector<Obstacle> unreached() const;
+
+ private:
+  [[nodiscard]] bool can_fail(const syntax::Node& node) const;
+  [[nodiscard]] bool is_own_sink(ExprId at) const;
+  [[nodiscard]] std::optional<ExprId> first_unreached(const syntax::Method& method) const;
+
+  World& world_;
+  std::vector<bool> has_run_{};  // by expression
+  std::set<Line> lines_{}, tests_{};
+  std::map<syntax::MethodId, bool> watched_{};  // whether it ran in a call with bounded operands
+  bool has_recursion_ = false, are_all_bounded_ = false;
+};
+
+}  // namespace heapsum::closure

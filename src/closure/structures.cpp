@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "structures.hpp"
+
+#include <algorithm>
+
+#include <heapsum/classfile/bytecode.hpp>
+
+namespace heapsum::closure {
+
+using classfile::ClassFile;
+using classfile::is_of_the_runtime;
+
+namespace {
+
+std::vector<const classfile::Field*> instance_fields(programs::Api& api, const std::string& name) {
+  std::vector<const classfile::Field*> all;
+  for (const classfile::Klass* k : api.hierarchy().above_of(name))
+    if (k->file != nullptr)
+      for (const classfile::Field& f : k->file->fields)
+        if (!f.flags.is_static()) all.push_back(&f);
+  return all;
+}
+
+}  // namespace
+
+bool is_nameable(const ClassFile& c) {
+  return is_of_the_runtime(c.name) ? programs::is_public(c) : classfile::is_nameable_outside(c);
+}
+
+bool is_accessible(const ClassFile& c, classfile::AccessFlags member) {
+  return !member.is_synthetic() &&
+         (is_of_the_runtime(c.name) ? member.is_public() : !member.is_private());
+}
+
+bool holds_state(const classfile::Field& f) {
+  return f.type.is_array() || (f.type.is_reference() && !is_plain_value(f.type.class_name));
+}
+
+std::string structure_of(programs::Api& api, const std::string& owner) {
+  const ClassFile* c = api.find(owner);
+  if (c == nullptr) return owner;
+  const auto nested = std::ranges::find(c->inner_classes, c->name, &classfile::InnerClass::inner);
+  const std::size_t cut = owner.rfind('$');
+  const auto is_constructor = [&](const classfile::Method& m) {
+    return m.name == "<init>" && is_accessible(*c, m.flags);
+  };
+  if (nested == c->inner_classes.end() || cut == std::string::npos ||
+      (nested->flags.is_static() && is_nameable(*c) &&
+       std::ranges::any_of(c->methods, is_constructor)))
+    return owner;
+  return structure_of(api, owner.substr(0, cut));
+}
+
+std::set<std::string> nodes_of(programs::Api& api, const std::string& owner) {
+  constexpr std::size_t kMostClasses = 8;
+  std::set<std::string> nodes;
+  std::vector<std::string> reached{owner};
+  for (std::size_t n = 0; n < std::min(reached.size(), kMostClasses); ++n)
+    for (const classfile::Field* f : instance_fields(api, reached[n])) {
+      const std::string type(f->type.class_name);
+      if (type.empty() || (is_of_the_runtime(type) && classfile::top_level(type) != owner))
+        continue;
+      if (api.hierarchy().is_below(reached[n], type)) nodes.insert(reached[n]);
+      if (std::ranges::count(reached, type) == 0) reached.push_back(type);
+    }
+  for (const ClassFile* c : api.nest(owner))
+    if (nodes.contains(std::string(c->super_name.value_or("")))) nodes.emplace(c->name);
+  return nodes;
+}
+
+bool is_linked(programs::Api& api, const std::string& owner) {
+  return !nodes_of(api, owner).empty();
+}
+
+bool is_stateless(programs::Api& api, const ClassFile& c, const classfile::Method& m) {
+  const std::string name(c.name);
+  const auto is_state = [](const classfile::Field& f) {
+    const bool is_table = f.type.class_name.empty() || is_plain_value(f.type.class_name);
+    return f.flags.is_static() && !f.flags.is_synthetic() && !f.flags.is_enum() &&
+           !(f.flags.is_final() && is_table);
+  };
+  const auto has_state = [&](const ClassFile* in) {
+    return std::ranges::any_of(in->fields, is_state);
+  };
+  const auto is_own = [&](const classfile::FieldType& type) {
+    return type.class_name == name ||
+           (!type.class_name.empty() && !is_of_the_runtime(type.class_name));
+  };
+  return m.flags.is_static() &&
+         std::ranges::none_of(api.nest(classfile::top_level(name)), has_state) &&
+         ((instance_fields(api, name).empty() &&
+           instance_fields(api, classfile::top_level(name)).empty()) ||
+          std::ranges::none_of(m.type->parameters, is_own));
+}
+
+}  // namespace heapsum::closure

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/** An expression of a walk. It names classes and members by strings, so any version of the program can evaluate it. */
+final class Term {
+  enum Kind {
+    LITERAL, NULL,
+    /** The result of the earlier call with this number. */
+    RESULT,
+    /** Its name is "p/C.m(I)V" or "p/C.f". A receiver is its first operand. */
+    CALL,
+    /** Its name is the descriptor of an array, a collection or a map. */
+    CONTAINER,
+    /** Lambdas, whose name is the descriptor of an interface. They return their operand, if they have one. */
+    CONSTANT,
+    /** These return their last argument, compare their first one with the operand, or add it to that list. */
+    IDENTITY, EQUALS, COLLECTS
+  }
+
+  final Kind kind;
+  final String name;
+  /** Of a literal. Of a call and of its result, the bits are the number of the call. */
+  final Value value;
+  final List<Term> operands;
+  /** Of a call, unless the walk was read from another JVM. */
+  Members.Callable callable;
+
+  Term(Kind kind, String name, Value value, List<Term> operands) {
+    this.kind = kind;
+    this.name = name;
+    this.value = value;
+    this.operands = operands;
+  }
+
+  static Term of(Kind kind, Class<?> type, List<Term> operands) {
+    return new Term(kind, type.descriptorString(), Observation.NOTHING, operands);
+  }
+
+  static Term literal(Value value) {
+    return new Term(Kind.LITERAL, "-", value, List.of());
+  }
+
+  int number() {
+    return (int) value.bits;
+  }
+
+  Term result() {
+    return new Term(Kind.RESULT, "-", value, List.of());
+  }
+
+  Term with(List<Term> others) {
+    Term copy = new Term(kind, name, value, others);
+    copy.callable = callable;
+    return copy;
+  }
+
+  /** Adds this term and all inside it. */
+  List<Term> addParts(List<Term> to) {
+    to.add(this);
+    for (Term operand : operands) operand.addParts(to);
+    return to;
+  }
+
+  static List<Term> partsOf(List<Term> walk) {
+    List<Term> all = new ArrayList<>();
+    for (Term call : walk) call.addParts(all);
+    return all;
+  }
+
+  /** Returns the walk as one word. */
+  static String code(List<Term> walk) {
+    StringBuilder all = new StringBuilder();
+    for (Term t : partsOf(walk)) all.append(t.kind + " " + t.name + " " + t.value.kind + " " + t.value + " " + t.operands.size() + " ");
+    return all.toString().replace(' ', ',');
+  }
+
+  static List<Term> parse(String code) {
+    List<Term> walk = new ArrayList<>();
+    for (Iterator<String> words = List.of(code.split(",")).iterator(); words.hasNext(); ) walk.add(parse(words));
+    return walk;
+  }
+
+  private static Term parse(Iterator<String> words) {
+    Kind kind = Kind.valueOf(words.next());
+    String name = words.next();
+    char letter = words.next().charAt(0);
+    Value value = Value.parse(words.next(), words.next());
+    List<Term> operands = new ArrayList<>();
+    for (int n = Integer.parseInt(words.next()); n > 0; n--) operands.add(parse(words));
+    return new Term(kind, name, new Value(letter, value.bits, value.text), operands);
+  }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "built_text.hpp"
+
+#include <algorithm>
+
+#include <fmt/ostream.h>
+#include <fmt/ranges.h>
+
+#include "text_layout.hpp"
+
+namespace heapsum::report {
+namespace {
+
+constexpr std::size_t kFewOfClass = 3;
+
+void write_signed(char sign, const std::string& text, std::ostream& out) {
+  for (const std::string& part : wrapped(text, kLineWidth - 4))
+    fmt::print(out, "  {} {}\n", std::exchange(sign, ' '), part);
+}
+
+void write_built_class(const std::vector<const MethodCheck*>& rows, std::ostream& out) {
+  const MethodCheck* worst = rows.front();
+  std::vector<std::string> reasons;
+  for (const MethodCheck* m : rows) {
+    if (m->verdict == Verdict::violation || worst->verdict == Verdict::within_bounds) worst = m;
+    for (const std::string& reason : m->reasons)
+      if (std::ranges::count(reasons, reason) == 0) reasons.push_back(reason);
+  }
+  const StateSearch& search = worst->states.value();
+  fmt::print(out, "{}  {}  {} in {}\n", search.of, word(worst->verdict),
+             counted(rows.size(), "method"), counted(search.states, "built state"));
+  if (worst->verdict == Verdict::within_bounds && !search.sentence.empty())
+    write_signed('+', search.sentence, out);
+  if (const std::size_t all = reasons.size(); all > kFewOfClass + 1) {
+    reasons.resize(kFewOfClass);
+    reasons.push_back(fmt::format("{} more reasons; -v lists them", all - kFewOfClass));
+  }
+  for (const std::string& reason : reasons) write_signed('-', reason, out);
+}
+
+}  // namespace
+
+void write_built_classes(const CheckFindings& findings, std::ostream& out) {
+  std::map<std::string, std::vector<const MethodCheck*>> classes;
+  std::size_t passed = 0;
+  for (const MethodCheck& m : findings.methods)
+    if (is_built(m))
+      classes[m.states.value().of].push_back(&m);
+    else if (m.verdict <= Verdict::within_bounds)
+      ++passed;
+  for (const auto& [name, rows] : classes) write_built_class(rows, out);
+  if (passed > 0)
+    fmt::print(out, "{} no bug within the bounds that -v shows; termination is not proved\n",
+               counted(passed, "static method has", "static methods have"));
+}
+
+void write_built_grounds(const CheckFindings& findings, std::ostream& out) {
+  const auto passes = [](const MethodCheck& m) { return m.verdict <= Verdict::within_bounds; };
+  if (findings.gate() == Verdict::violation || std::ranges::none_of(findings.methods, passes))
+    return;
+  std::set<std::string> others;
+  for (const auto& [name, sentence] : findings.grounds.trusted)
+    if (name == "encapsulated" || name == "non-null-elements" || name == "shallow-recursion")
+      fmt::print(out, "trusted: {}: {}\n", name, sentence);
+    else
+      others.insert(name);
+  if (!others.empty()) fmt::print(out, "trusted: {} (-v explains)\n", fmt::join(others, ", "));
+  std::vector<std::string> names{"larger states", "subclasses", "threads"};
+  const std::set<UncheckedMethod>& all = findings.grounds.unchecked;
+  if (all.size() > kFewOfClass)
+    names.push_back(fmt::format("{} methods that -v lists", all.size()));
+  else
+    std::ranges::transform(all, std::back_inserter(names), &UncheckedMethod::method);
+  fmt::print(out, "not checked: {}\n", fmt::join(names, ", "));
+}
+
+}  // namespace heapsum::report
