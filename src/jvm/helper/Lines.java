@@ -4,6 +4,9 @@ final class Lines {
   private static final java.util.Map<String, String> FIRST = new java.util.LinkedHashMap<>();
   private static final java.util.Map<String, boolean[]> KNOWN = new java.util.IdentityHashMap<>();
   private static final int LINES = 1 << 16;  // that a class file can number
+  // Each call loads its classes anew, and marking them takes longer than most calls. The key is the original class file.
+  private static final java.util.Map<String, byte[]> MARKED = new java.util.concurrent.ConcurrentHashMap<>();
+  private static final int MOST_CLASSES = 500;
   private static String lastFile;
   private static int lastLine;
   private static boolean[] known;  // the lines of lastFile that were seen
@@ -42,8 +45,10 @@ final class Lines {
   /** The class with its marks, in which some methods answer what Unknown says; without marks where there is no room for them. */
   static byte[] marked(byte[] code, java.util.Map<String, String> unknown) {
     byte[] answering = unknown.isEmpty() ? code : Changes.answering(code, unknown);
+    if (MARKED.size() > MOST_CLASSES) MARKED.clear();
+    String content = new String(answering, java.nio.charset.StandardCharsets.ISO_8859_1);
     try {
-      return Changes.marked(answering);
+      return MARKED.computeIfAbsent(content, unused -> Changes.marked(answering));
     } catch (RuntimeException e) {
       return answering;
     }
