@@ -49,6 +49,7 @@ bool is_runtime_patch(const std::string& part) { return part.ends_with(classfile
 struct Process {
   cage::Scratch scratch;
   std::map<std::string, std::string> readable{};  // parts of class paths, and where it finds them
+  std::optional<std::string> shared{};
   std::unique_ptr<cage::Companion> java{};
 
   [[nodiscard]] std::string path(std::string_view name) const {
@@ -60,6 +61,7 @@ struct Process {
     for (const auto& [part, where] : readable)
       if (is_runtime_patch(part) && std::ranges::find(parts, part) == parts.end()) return false;
     for (const std::string& part : parts) {
+      if (shared && part.starts_with(*shared + "/")) readable.emplace(part, part);
       if (readable.contains(part)) continue;
       std::error_code failed;
       if (is_runtime_patch(part) || !fs::is_directory(part, failed)) return false;
@@ -89,6 +91,11 @@ HelperSession::~HelperSession() { is_closing_ = true; }
 
 void HelperSession::use(const std::string& class_path) {
   if (std::exchange(class_path_, class_path) != class_path) parts_ = parts_of(class_path);
+}
+
+const std::string& HelperSession::shared_folder() {
+  if (!shared_) shared_.emplace(cage::temporary_folder());
+  return shared_->path();
 }
 
 void HelperSession::end() { process_.reset(); }
@@ -169,6 +176,7 @@ Result<std::unique_ptr<Process>, std::string> HelperSession::launch(const Helper
   for (const std::string& part : parts_) process->readable.emplace(part, part);
   cage::Command java = tool(home_, "java", fmt::format("{}", fmt::join(parts_, ":")), work);
   java.readable.insert(java.readable.end(), {classes, copies});
+  if (shared_) java.readable.push_back(process->shared.emplace(shared_->path()));
   java.walls = trust_ == Trust::trusted ? cage::Walls::open : cage::Walls::closed;
   java.words.insert(java.words.end(), helper.options.begin(), helper.options.end());
   java.words.insert(java.words.end(),

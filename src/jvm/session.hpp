@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include <heapsum/cage/scratch.hpp>
 #include <heapsum/jvm/replay.hpp>
 
 #include "helper.hpp"
@@ -31,6 +32,8 @@ class HelperSession {
   ~HelperSession();
 
   void use(const std::string& class_path);
+  /// Creates it if necessary. Each JVM that starts afterwards can read all that is ever put there.
+  const std::string& shared_folder();
   /// Gets the helper in the background: with a cold cache that takes a run of javac.
   void prepare();
   /// Starts a JVM unless one runs. The time and the number of the request are appended to its last line.
@@ -50,6 +53,7 @@ class HelperSession {
   std::vector<std::string> main_;
   std::string class_path_{};
   std::vector<std::string> parts_{};
+  std::optional<cage::Scratch> shared_{};
   std::atomic<bool> is_closing_ = false;
   std::shared_future<Result<Helper, std::string>> helper_{};  // reads the members above it
   std::unique_ptr<Process> process_;

@@ -96,13 +96,17 @@ class Machine {
  public:
   /// The class path without the runtime's classes. An empty home: there is no Java. `trust` is not off.
   Machine(std::string home, const std::string& class_path, Trust trust);
+  /// Shares the JVM of `host`, and has a class path of its own.
+  Machine(const Machine& host, std::string class_path);
   Machine(const Machine&) = delete;
   Machine& operator=(const Machine&) = delete;
   ~Machine();
 
   /// Later calls load their classes from this class path. A JVM that runs already is kept: it gets a copy of each folder
-  /// that its sandbox cannot read.
+  /// that its sandbox cannot read, and does not see later files there.
   void use(const std::string& class_path);
+  /// Returns an empty folder that is never copied, for classes that are written between calls. It lasts as long as the machine.
+  std::string new_folder();
   /// Begins to prepare the machine, without waiting for it.
   void warm_up();
   /// One call at a time, whoever asks. The call itself may take `at_most`.
@@ -115,8 +119,8 @@ class Machine {
  private:
   class Session;
 
-  std::mutex one_at_a_time_{};
-  std::unique_ptr<Session> session_;
+  std::shared_ptr<Session> session_;
+  std::string class_path_{};
 };
 
 /// A class with `make`, `set`, `get` and `call`, for what no source can reach: without a package line.

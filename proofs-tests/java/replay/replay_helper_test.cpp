@@ -90,7 +90,7 @@ TEST_F(ReplayHelper, WithoutACacheAllJvmsShareOneCompilation) {
   };
   EXPECT_EQ(starts("objectweb.*/Replay.java"), 1);
   EXPECT_GE(starts(R"("Fuzzer")"), 1);
-  EXPECT_GE(starts(R"("Replay")"), 1);
+  EXPECT_EQ(starts(R"("Replay")"), 1) << "seeded calls and paths are replayed in one JVM";
 }
 
 TEST_F(ReplayHelper, OneJvmServesMethodsAndCallSequencesWithFreshStaticFields) {
@@ -117,6 +117,23 @@ TEST_F(ReplayHelper, TheSandboxedJvmCanReadTheClassesOfCallSequences) {
       checked_java("class T { public int f(int i) { return 1 / i; } }", {"--calls", "0"});
   expect_confirmed(found, 1);
   EXPECT_TRUE(found["defects"][0].contains("made_by")) << found.dump(1);
+}
+
+/// The failure of `plain` starts the JVM before the solver finds the calls for the other methods.
+TEST_F(ReplayHelper, ARunningJvmReadsTheCallsThatAreFoundLater) {
+  const nlohmann::json found = checked_java(R"(public class T {
+    private int a = 1, b = 1, c = 1;
+    public void setA(int x) { if (x * 3 + 7 == 370378) a = 0; }
+    public void setB(int x) { if (x * 5 + 1 == 493826) b = 0; }
+    public void setC(int x) { if (x * 7 + 2 == 388887) c = 0; }
+    public int byA() { return 10 / a; }
+    public int byB() { return 10 / b; }
+    public int byC() { return 10 / c; }
+    public static int plain(int i) { return 1 / i; }
+  })",
+                                            {"--fail-on", "bug", "--timeout", "0"});
+  expect_confirmed(found, 4);
+  for (const auto& defect : found["defects"]) EXPECT_EQ(defect["label"], "bug") << defect["entry"];
 }
 
 TEST_F(ReplayHelper, AReplayedProgramCanWriteNeitherToTheCacheNorToTheHelper) {

@@ -46,6 +46,7 @@ class BriefScans final : public check::Callers {
   }
 
   [[nodiscard]] const std::vector<check::ReachedBug>& bugs() const override { return bugs_; }
+  [[nodiscard]] const jvm::Machine& machine() const override { return settings_.jvms->of_replays; }
 
   /// Several methods may have one defect.
   void mark_known(const std::vector<report::Defect*>& defects) const override {

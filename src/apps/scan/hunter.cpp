@@ -20,18 +20,17 @@ Hunter::Hunter(const programs::Project& project, const Settings& settings,
       groups_(groups),
       collection_(collection),
       ends_(ends),
-      folder_(cage::temporary_folder()),
       jvms_(settings.jvms ? settings.jvms
                           : std::make_shared<Jvms>(project.place().home, settings.trust)) {
   for (const Group& group : groups)
-    drivers_.emplace_back(*group.api, group.place, group.clauses, folder_.path());
+    drivers_.emplace_back(*group.api, group.place, group.clauses, folder_);
   if (settings.trust != jvm::Trust::off) java_.warm_up();
   if (std::ranges::all_of(groups, [](const Group& group) { return group.laws.empty(); })) return;
   const std::string& laws = laws_.emplace(cage::temporary_folder()).path();
   law_trouble_ = drivers::compile_laws(project.place().home, laws, ends.of_replays);
   std::error_code failed;
-  std::filesystem::copy(laws, folder_.path(), std::filesystem::copy_options::recursive, failed);
-  if (failed) throw WriteFailure(folder_.path(), failed.message());
+  std::filesystem::copy(laws, folder_, std::filesystem::copy_options::recursive, failed);
+  if (failed) throw WriteFailure(folder_, failed.message());
 }
 
 check::Attempt Hunter::attempt_for(const Search& search) const {

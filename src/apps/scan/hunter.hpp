@@ -50,11 +50,11 @@ class Hunter {
   std::deque<Group>& groups_;
   const Collection& collection_;
   Ends ends_;
-  cage::Scratch folder_;                    // of all drivers
-  std::deque<drivers::Drivers> drivers_{};  // by group
   std::shared_ptr<Jvms> jvms_;
   jvm::Machine& java_ = jvms_->of_replays;
-  std::optional<cage::Scratch> laws_{};  // their classes, if a group has laws
+  std::string folder_ = java_.new_folder();  // of all drivers
+  std::deque<drivers::Drivers> drivers_{};   // by group
+  std::optional<cage::Scratch> laws_{};      // their classes, if a group has laws
   std::string law_trouble_{};
   std::mutex mutex_{};
   std::optional<std::size_t> group_{};  // whose class path the machines have

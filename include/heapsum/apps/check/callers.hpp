@@ -5,6 +5,7 @@
 #include <set>
 #include <vector>
 
+#include <heapsum/jvm/replay.hpp>
 #include <heapsum/programs/project.hpp>
 #include <heapsum/programs/target_list.hpp>
 #include <heapsum/report/check.hpp>
@@ -30,6 +31,8 @@ class Callers {
   /// Searches these methods for longer, and with the solver.
   virtual void search(const std::set<programs::Entry>& methods) = 0;
   [[nodiscard]] virtual const std::vector<ReachedBug>& bugs() const = 0;
+  /// Returns the machine that replays their failures, whose JVM the check shares.
+  [[nodiscard]] virtual const jvm::Machine& machine() const = 0;
   /// Sets `fingerprint` and `is_known`.
   virtual void mark_known(const std::vector<report::Defect*>& defects) const = 0;
 };

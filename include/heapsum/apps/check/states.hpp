@@ -34,7 +34,8 @@ class StateSearcher {
   const Labeller& labeller_;
   programs::Api api_;
   Attempt attempt_;
-  std::vector<cage::Scratch> folders_{};
+  std::optional<cage::Scratch> scratch_{};  // of the drivers, if there is no JVM
+  std::string folder_{};
 };
 
 }  // namespace heapsum::check

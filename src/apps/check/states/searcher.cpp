@@ -54,8 +54,10 @@ report::Label StateSearcher::label(const report::Cause& cause) const {
 /// A running JVM copies a folder only once, so each driver gets its own.
 closure::Replayed StateSearcher::replayed(const drivers::Driver& driver, const closure::Site& site,
                                           const drivers::Callable& last) {
-  const cage::Scratch& folder = folders_.emplace_back(cage::temporary_folder());
-  const drivers::Drivers drivers(api_, project_.place(), {}, folder.path());
+  if (folder_.empty())
+    folder_ = attempt_.java != nullptr ? attempt_.java->new_folder()
+                                       : scratch_.emplace(cage::temporary_folder()).path();
+  const drivers::Drivers drivers(api_, project_.place(), {}, folder_);
   drivers.install(driver);
   const bool is_invariant = site.thrown == closure::kBrokenInvariant;
   const bool is_private =
