@@ -121,7 +121,7 @@ TEST_F(ReplayHelper, TheSandboxedJvmCanReadTheClassesOfCallSequences) {
 
 /// The failure of `plain` starts the JVM before the solver finds the calls for the other methods.
 TEST_F(ReplayHelper, ARunningJvmReadsTheCallsThatAreFoundLater) {
-  const nlohmann::json found = checked_java(R"(public class T {
+  const nlohmann::json found = checked_java(R"(class T {
     private int a = 1, b = 1, c = 1;
     public void setA(int x) { if (x * 3 + 7 == 370378) a = 0; }
     public void setB(int x) { if (x * 5 + 1 == 493826) b = 0; }
@@ -131,7 +131,7 @@ TEST_F(ReplayHelper, ARunningJvmReadsTheCallsThatAreFoundLater) {
     public int byC() { return 10 / c; }
     public static int plain(int i) { return 1 / i; }
   })",
-                                            {"--fail-on", "bug", "--timeout", "0"});
+                                            {"--second-opinion", "on", "--timeout", "0"});
   expect_confirmed(found, 4);
   for (const auto& defect : found["defects"]) EXPECT_EQ(defect["label"], "bug") << defect["entry"];
 }
