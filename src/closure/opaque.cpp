@@ -68,6 +68,9 @@ OpaqueSteps::Callee OpaqueSteps::callee_of(syntax::MethodId id) {
   const auto is = [&](std::string_view name, std::size_t operands) {
     return lower::may_be_lowered_as(name, m.name) && m.parameters.size() + 1 == first + operands;
   };
+  const auto is_unary = [&](std::string_view of, std::string_view name) {
+    return owner.name == of && is(name, 1);
+  };
   const lower::MethodRole role = lower::role_by_name(m.name);
   if (!owner.is_jdks) return {Meaning::other, first};
   if (role == lower::MethodRole::same_value) return {Meaning::same, first};
@@ -75,17 +78,17 @@ OpaqueSteps::Callee OpaqueSteps::callee_of(syntax::MethodId id) {
   if (is_static && owner.name == "java/lang/Character") return {Meaning::other, first};
   const bool is_on_object = !is_static || role == lower::MethodRole::on_anything;
   if (is("toString", 1) && (is_on_object || owner.is_value)) return {Meaning::text, first};
-  if (is("toNewString", 1) || (is("valueOf", 1) && owner.name == classfile::kString))
+  if (is("toNewString", 1) || is_unary(classfile::kString, "valueOf"))
     return {Meaning::text, first};
-  if (is("hash", 1) && owner.name == "java/util/HashMap") return {Meaning::bin, first};
-  if (is("isOpen", 1) && owner.name == "java/util/HeapsumOrder") return {Meaning::order, first};
+  if (is_unary("java/util/HashMap", "hash")) return {Meaning::bin, first};
+  if (is_unary("java/util/HeapsumOrder", "isOpen")) return {Meaning::order, first};
   if (owner.name == "java/util/Random" && world_.surface().is_trusting() && !is_static)
     return {meaning_in_random(m), first};
   if (!is_on_object) return {Meaning::other, first};
   if (is("equals", 2)) return {Meaning::equals, first};
   if (is("compareTo", 2)) return {Meaning::compare, first};
   if (is("hashCode", 1)) return {Meaning::hash, first};
-  if (is("intValue", 1) && owner.name == "java/lang/Integer") return {Meaning::unbox, first};
+  if (is_unary("java/lang/Integer", "intValue")) return {Meaning::unbox, first};
   if (owner.is_builder && (is("append", 2) || is("add", 2))) return {Meaning::append, first};
   if (owner.name == "java/io/PrintStream" && (is("print", 2) || is("println", 2)))
     return {Meaning::print, first};
