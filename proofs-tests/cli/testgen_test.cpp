@@ -5,6 +5,7 @@
 #include <regex>
 #include <sstream>
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include "java/java_tools.hpp"
@@ -101,6 +102,26 @@ TEST(Testgen, SaysWhatIsNeverTaken) {
             std::string::npos)
       << run.out;
   EXPECT_NE(run.out.find("(if (a < 5) 1 else 2) is never true"), std::string::npos) << run.out;
+}
+
+/// Each of the 256 tests names the class twice, so together they have about 100 MB.
+TEST(Testgen, SplitsTestsThatOneFileCannotHold) {
+  std::string parameters, tests;
+  for (const char name : std::string("abcdefgh")) {
+    parameters += fmt::format(" [bool {}]", name);
+    tests += fmt::format(" (if {} 1 else 2)", name);
+  }
+  const ScratchFolder folder;
+  folder.write("wide.javalite", fmt::format("(((class {0} () ((int m{1} (begin{2}))))) ({0} m))",
+                                            std::string(200'000, 'C'), parameters, tests));
+  const ToolRun run =
+      heapsum({"testgen", folder.path("wide.javalite"), "--cover", "paths", "-o", folder.path()});
+  ASSERT_EQ(run.exit_code, 0) << run.err;
+  for (const std::string name : {"wide-tests.javalite", "wide-tests-2.javalite"}) {
+    EXPECT_TRUE(says(run, name + ": 128 tests")) << name;
+    EXPECT_EQ(findings(folder.path(name))["paths"].at(0)["outcome"], "returned") << name;
+  }
+  EXPECT_TRUE(says(run, "256 tests generated, 256 compiled, 256 passed"));
 }
 
 TEST(Testgen, WritesOverNothingThatItHasNotMade) {

@@ -74,12 +74,13 @@ TEST(Colours, AreForTerminalsThatHaveThem) {
 }
 
 /// Sends the signals when there are more paths than get a test within the time that an interrupt leaves.
+/// The search has far too many paths to end before that, on any machine.
 ToolRun testgen_with(const std::string& signals, const ScratchFolder& folder) {
-  return shell(
-      fmt::format(": > {1}/err; heapsum testgen {0} --mode lazy --cover paths -o {1} --timeout 0 "
-                  "--progress always "
-                  "2> {1}/err & await '[0-9]{{6}} paths' {1}/err; {2}; wait $!",
-                  kLongLazy, folder.path(), signals));
+  return shell(fmt::format(
+      ": > {1}/err; heapsum testgen {0} --mode lazy --cover paths -o {1} --timeout 0 "
+      "--progress always "
+      "2> {1}/err & await '[0-9]{{6}} paths' {1}/err; {2}; wait $!",
+      "examples/papers/linked-list.javalite --entry List.run --k 12", folder.path(), signals));
 }
 
 /// The signal comes twice, as from `timeout`: to the process and to its group.

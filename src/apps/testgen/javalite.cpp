@@ -3,12 +3,15 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include <heapsum/base/float_text.hpp>
 #include <heapsum/base/match.hpp>
 #include <heapsum/syntax/print.hpp>
+#include <heapsum/syntax/size_limit.hpp>
 
 namespace heapsum::testgen {
 
@@ -236,25 +239,18 @@ std::string comment(const Test& t) {
   return fmt::format("     ; when {}\n", text.empty() ? "always" : text);
 }
 
-}  // namespace
+struct TestText {
+  std::string name, text;
+  bool is_defect = false;
+};
 
-JavaliteTests write_javalite(const syntax::Program& written,
-                             const std::vector<JavaliteMethod>& methods) {
-  JavaliteTests all;
+JavaliteFile file_with(const syntax::Program& written, std::span<const TestText> tests) {
+  JavaliteFile all;
   std::string bodies, defects;
-  for (const JavaliteMethod& m : methods)
-    for (const Test& t : m.tests) {
-      const std::string entry = syntax::entry_name(*m.program);
-      const std::string name = entry.substr(entry.rfind('.') + 1) + "_" + t.name;
-      TestMethod method(*m.program, t);
-      const std::string text = comment(t) + method.text(name);
-      if (!method.wrong().empty()) {
-        all.wrong.emplace(name, method.wrong());
-        continue;
-      }
-      (t.is_defect() ? defects : bodies) += text;
-      (t.is_defect() ? all.defects : all.tests).push_back(name);
-    }
+  for (const TestText& t : tests) {
+    (t.is_defect ? defects : bodies) += t.text;
+    (t.is_defect ? all.defects : all.tests).push_back(t.name);
+  }
   std::string classes;
   if (!all.tests.empty()) {
     all.tests_class = free_class(written, "Tests");
@@ -277,10 +273,41 @@ JavaliteTests write_javalite(const syntax::Program& written,
       "; Made by heapsum testgen. `heapsum run` runs all tests, `heapsum check --class {}` each.\n"
       "{}{})\n ({} {}))\n",
       has_tests ? all.tests_class : all.defects_class, program.substr(0, entry), classes,
-      has_tests ? all.tests_class : all.defects_class,
-      has_tests             ? "all"
-      : all.defects.empty() ? ""
-                            : all.defects[0]);
+      has_tests ? all.tests_class : all.defects_class, has_tests ? "all" : all.defects[0]);
+  return all;
+}
+
+/// Halves the tests until each file can be read, with the checksum that it gets later.
+void add_files(const syntax::Program& written, std::span<const TestText> tests,
+               std::vector<JavaliteFile>& files) {
+  constexpr std::size_t kForChecksum = 1024;
+  if (JavaliteFile file = file_with(written, tests);
+      tests.size() == 1 || file.text.size() + kForChecksum <= syntax::kMaxTextBytes) {
+    files.push_back(std::move(file));
+    return;
+  }
+  add_files(written, tests.first(tests.size() / 2), files);
+  add_files(written, tests.subspan(tests.size() / 2), files);
+}
+
+}  // namespace
+
+JavaliteTests write_javalite(const syntax::Program& written,
+                             const std::vector<JavaliteMethod>& methods) {
+  JavaliteTests all;
+  std::vector<TestText> tests;
+  for (const JavaliteMethod& m : methods)
+    for (const Test& t : m.tests) {
+      const std::string entry = syntax::entry_name(*m.program);
+      const std::string name = entry.substr(entry.rfind('.') + 1) + "_" + t.name;
+      TestMethod method(*m.program, t);
+      std::string text = comment(t) + method.text(name);
+      if (method.wrong().empty())
+        tests.push_back({name, std::move(text), t.is_defect()});
+      else
+        all.wrong.emplace(name, method.wrong());
+    }
+  if (!tests.empty()) add_files(written, tests, all.files);
   return all;
 }
 

@@ -16,10 +16,17 @@ struct JavaliteMethod {
   std::vector<Test> tests;
 };
 
-struct JavaliteTests {
+struct JavaliteFile {
   std::string text;
-  std::string tests_class, defects_class;    // empty: there is no such test
-  std::vector<std::string> tests, defects;   // their methods
+  std::string tests_class, defects_class;   // empty: there is no such test
+  std::vector<std::string> tests, defects;  // their methods
+
+  [[nodiscard]] std::size_t size() const { return tests.size() + defects.size(); }
+};
+
+struct JavaliteTests {
+  /// Each is a whole program with at least one test. There are several if one would be too large to read.
+  std::vector<JavaliteFile> files;
   std::map<std::string, std::string> wrong;  // tests that cannot be written, and why
 };
 

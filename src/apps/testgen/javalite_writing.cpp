@@ -39,8 +39,7 @@ void begin_in_each(syntax::Program& program, const std::string& of,
 }
 
 /// Those that do not end as they say. `program` is their text, read.
-std::map<std::string, std::string> misbehaving(syntax::Program program,
-                                               const JavaliteTests& tests) {
+std::map<std::string, std::string> misbehaving(syntax::Program program, const JavaliteFile& tests) {
   std::map<std::string, std::string> all;
   const auto look = [&](const std::string& of, const std::vector<std::string>& names,
                         bool is_defect) {
@@ -70,24 +69,29 @@ JavaliteTests javalite_tests(const syntax::Program& written, const programs::Tar
   return write_javalite(written, all);
 }
 
-GeneratedFile file_of(const programs::Targets& targets, const Settings& settings,
-                      std::string text) {
+std::vector<GeneratedFile> files_of(const programs::Targets& targets, const Settings& settings,
+                                    const JavaliteTests& tests) {
   const fs::path subject(targets.file == "-" ? "stdin" : targets.file);
-  return {fs::path(settings.folder) / (subject.stem().string() + "-tests.javalite"),
-          std::move(text), "testgen"};
+  std::vector<GeneratedFile> all;
+  for (const JavaliteFile& file : tests.files) {
+    const std::string name = fmt::format("{}-tests{}.javalite", subject.stem().string(),
+                                         all.empty() ? "" : fmt::format("-{}", all.size() + 1));
+    all.push_back({fs::path(settings.folder) / name, file.text, "testgen"});
+  }
+  return all;
 }
 
 }  // namespace
 
-GeneratedFile interim_javalite_file(const programs::Targets& targets,
-                                    const std::vector<TestsSoFar>& methods,
-                                    const Settings& settings) {
+std::vector<GeneratedFile> interim_javalite_files(const programs::Targets& targets,
+                                                  const std::vector<TestsSoFar>& methods,
+                                                  const Settings& settings) {
   const syntax::Program& first = targets.methods[0].program;
   const auto program = syntax::load(first.source, syntax::entry_name(first));
   std::vector<JavaliteMethod> all;
   all.reserve(methods.size());
   for (const TestsSoFar& m : methods) all.push_back({&m.target->program, m.tests});
-  return file_of(targets, settings, write_javalite(program.value(), all).text);
+  return files_of(targets, settings, write_javalite(program.value(), all));
 }
 
 Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& targets,
@@ -97,17 +101,18 @@ Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& 
   const syntax::Program& first = targets.methods[0].program;
   const auto program = syntax::load(first.source, syntax::entry_name(first));
   JavaliteTests tests = javalite_tests(program.value(), targets, methods);
-  written.generated = written.compiled = tests.tests.size() + tests.defects.size();
+  for (const JavaliteFile& file : tests.files) written.generated += file.size();
+  written.compiled = written.generated;
   std::map<std::string, std::string> failed;
-  if (written.generated > 0) {
-    auto read = syntax::load(Source("", tests.text));
+  for (const JavaliteFile& file : tests.files) {
+    auto read = syntax::load(Source("", file.text));
     if (!read) {
       written.trouble =
-          "they are not valid Javalite: " + render(read.error()[0], Source("", tests.text));
+          "they are not valid Javalite: " + render(read.error()[0], Source("", file.text));
       written.is_our_bug = true;
       return written;
     }
-    failed = misbehaving(std::move(read).value(), tests);
+    failed.merge(misbehaving(std::move(read).value(), file));
   }
   written.passed = written.generated - failed.size();
   failed.insert(tests.wrong.begin(), tests.wrong.end());
@@ -115,13 +120,14 @@ Result<WrittenTests, std::string> write_javalite_tests(const programs::Targets& 
   drop(methods, failed,
        [&](std::size_t m, const Test& t) { return name_in_file(targets.methods[m], t); });
   tests = javalite_tests(program.value(), targets, methods);
-  const std::size_t left = tests.tests.size() + tests.defects.size();
-  if (left == 0) return written;
-  const GeneratedFile file = file_of(targets, settings, tests.text);
-  if (const std::string wrong = refusal_to_replace(file); !wrong.empty()) return Failure{wrong};
-  keep_earlier_tests({file});
-  write_generated(file);
-  written.files.emplace_back(file.path, left);
+  const std::vector<GeneratedFile> files = files_of(targets, settings, tests);
+  for (const GeneratedFile& file : files)
+    if (const std::string wrong = refusal_to_replace(file); !wrong.empty()) return Failure{wrong};
+  keep_earlier_tests(files);
+  for (std::size_t at = 0; at < files.size(); ++at) {
+    write_generated(files[at]);
+    written.files.emplace_back(files[at].path, tests.files[at].size());
+  }
   return written;
 }
 

@@ -17,9 +17,8 @@ void pass_on_tests(const programs::Targets& targets, const std::vector<TestsSoFa
   if (!settings.on_interim || settings.oracle == Oracle::contract ||
       (methods.empty() && calls.tests.empty()))
     return;
-  settings.on_interim(targets.java
-                          ? interim_java_files(targets, methods, settings, calls)
-                          : std::vector{interim_javalite_file(targets, methods, settings)});
+  settings.on_interim(targets.java ? interim_java_files(targets, methods, settings, calls)
+                                   : interim_javalite_files(targets, methods, settings));
 }
 
 Result<WrittenTests, std::string> written(const programs::Targets& targets,

@@ -29,9 +29,9 @@ void pass_on_tests(const programs::Targets& targets, const std::vector<TestsSoFa
 std::vector<GeneratedFile> interim_java_files(const programs::Targets& targets,
                                               const std::vector<TestsSoFar>& methods,
                                               const Settings& settings, CallTests& calls);
-GeneratedFile interim_javalite_file(const programs::Targets& targets,
-                                    const std::vector<TestsSoFar>& methods,
-                                    const Settings& settings);
+std::vector<GeneratedFile> interim_javalite_files(const programs::Targets& targets,
+                                                  const std::vector<TestsSoFar>& methods,
+                                                  const Settings& settings);
 
 /// Takes out the tests of these names, as `name` says them of the test of a method.
 void drop(std::vector<MethodTests>& methods, const std::map<std::string, std::string>& named,

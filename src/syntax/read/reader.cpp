@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/unicode.hpp>
+#include <heapsum/syntax/size_limit.hpp>
 
 #include "words.hpp"
 

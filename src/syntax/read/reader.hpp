@@ -15,7 +15,6 @@ namespace heapsum::syntax {
 
 /// Brackets may be nested this deep, so that later passes may recurse over what was read.
 constexpr std::size_t kMaxNesting = 1000;
-constexpr std::size_t kMaxTextBytes = std::size_t{64} << 20U;
 
 using DatumId = Id<struct DatumTag>;
 
