@@ -75,8 +75,7 @@ void link_body(const RelocatableBody& body, const std::vector<Binding>& bindings
       copies.emplace_back(site.operands.size() == 1 ? site.operands[0] : site.add(std::move(node)));
   }
   for (const syntax::ExprId e : body.decisions) world.remarks.decides(copies[e.index()].value());
-  if (!world.part.is_stored_ && !classfile::is_of_the_runtime(job.place.owner->name))
-    note_instructions(body, copies, world);
+  if (!classfile::is_of_the_runtime(job.place.owner->name)) note_instructions(body, copies, world);
   syntax::Method& method = world.program.methods[job.id.index()];
   for (std::size_t i = 0; i < method.parameters.size(); ++i)
     method.parameters[i].name = body.parameters.at(i);

@@ -19,7 +19,11 @@ namespace {
 class ProgramLibrary final : public syntax::Library {
  public:
   ProgramLibrary(std::shared_ptr<StoredCode> code, const syntax::Program& program, JavaNames& names)
-      : code_(std::move(code)), world_(code_->world()), names_(names), tables_(*code_, program) {}
+      : code_(std::move(code)),
+        world_(code_->world()),
+        program_(program),
+        names_(names),
+        tables_(*code_, program) {}
 
   std::optional<syntax::Class> find_class(const std::string& name) override {
     const auto lock = code_->lock();
@@ -73,13 +77,17 @@ class ProgramLibrary final : public syntax::Library {
         code_->implementation(internal_name(of), syntax::MethodId(declared.index())));
   }
 
-  StoredBody body(Key of) override {
+  std::shared_ptr<const Body> body(Key of) override {
     const auto lock = code_->lock();
     const syntax::MethodId id(of.index());
-    const StoredBody stored = code_->body(id);
+    StoredBody stored = code_->body(id);
     if (const Job* job = code_->job(id)) note_unknown(job->place);
-    if (stored) note_pooling(*stored);
-    return stored ? stored : tables_.body(id);
+    if (!stored) return tables_.body(id);
+    note_pooling(*stored);
+    // The linker appends a final body to the program at once.
+    for (const auto& [at, pc] : stored->instructions)
+      names_.instructions.emplace(syntax::ExprId(program_.exprs.size() + at.index()), pc);
+    return stored;
   }
 
  private:
@@ -110,6 +118,7 @@ class ProgramLibrary final : public syntax::Library {
 
   std::shared_ptr<StoredCode> code_;
   World& world_;
+  const syntax::Program& program_;
   JavaNames& names_;
   Tables tables_;
 };

@@ -159,8 +159,8 @@ void StoredCode::add_function(const ModelName& name, std::function<std::string()
 }
 
 StoredBody StoredCode::body(MethodId id) {
-  const auto shared = [](syntax::Library::Body body) {
-    return std::make_shared<const syntax::Library::Body>(std::move(body));
+  const auto shared = [](LoweredBody body) {
+    return std::make_shared<const LoweredBody>(std::move(body));
   };
   Stored& one = stored(id);
   if (!one.job && !one.text) return nullptr;
@@ -170,7 +170,7 @@ StoredBody StoredCode::body(MethodId id) {
   return kept;
 }
 
-syntax::Library::Body StoredCode::lowered(const Job& job) {
+LoweredBody StoredCode::lowered(const Job& job) {
   const auto unsupported = [&](const std::string& what) {
     return body_from(job.id, fmt::format("(unsupported {})", literal_of(what)));
   };
@@ -185,7 +185,7 @@ syntax::Library::Body StoredCode::lowered(const Job& job) {
   return take_body(job.id);
 }
 
-syntax::Library::Body StoredCode::body_from(MethodId id, const std::string& text) {
+LoweredBody StoredCode::body_from(MethodId id, const std::string& text) {
   begin_body();
   world_.program.methods[id.index()].body =
       graft(world_.program, text, world_.places.model_span(stored(id).owner));
@@ -201,12 +201,13 @@ void StoredCode::begin_body() {
   world_.places.model_span(std::string(kConstants));
 }
 
-syntax::Library::Body StoredCode::take_body(MethodId id) {
+LoweredBody StoredCode::take_body(MethodId id) {
   std::vector<syntax::Expr>& exprs = world_.program.exprs;
-  syntax::Library::Body body{{std::move_iterator(exprs.begin()), std::move_iterator(exprs.end())},
-                             world_.program[id].body,
-                             {},
-                             world_.places.take_lines()};
+  LoweredBody body{{{std::move_iterator(exprs.begin()), std::move_iterator(exprs.end())},
+                    world_.program[id].body,
+                    {},
+                    world_.places.take_lines()},
+                   std::move(world_.remarks.instructions)};
   for (const syntax::Parameter& p : world_.program[id].parameters)
     body.parameters.push_back(p.name);
   return body;

@@ -17,7 +17,10 @@
 
 namespace heapsum::lower {
 
-using StoredBody = std::shared_ptr<const syntax::Library::Body>;
+struct LoweredBody : syntax::Library::Body {
+  std::map<syntax::ExprId, classfile::Pc> instructions{};  // as in JavaNames
+};
+using StoredBody = std::shared_ptr<const LoweredBody>;
 
 /// Classes have their internal names here, and methods their numbers in the world's program.
 class StoredCode {
@@ -44,7 +47,7 @@ class StoredCode {
   /// Returns null for a function without a text.
   StoredBody body(syntax::MethodId id);
   /// Returns the text as a body for the method, and does not keep it.
-  syntax::Library::Body body_from(syntax::MethodId id, const std::string& text);
+  LoweredBody body_from(syntax::MethodId id, const std::string& text);
 
  private:
   struct Stored {
@@ -58,9 +61,9 @@ class StoredCode {
   Stored& stored(syntax::MethodId id);
   syntax::MethodId add_override(const std::string& of, syntax::MethodId declared);
   std::string copy_of(const std::string& of);
-  syntax::Library::Body lowered(const Job& job);
+  LoweredBody lowered(const Job& job);
   void begin_body();
-  syntax::Library::Body take_body(syntax::MethodId id);
+  LoweredBody take_body(syntax::MethodId id);
 
   std::mutex mutex_{};
   std::shared_ptr<classfile::ClassPath> path_;

@@ -67,10 +67,10 @@ StoredBody Tables::body(syntax::MethodId id) {
   const auto current = [&](std::size_t cases, const auto& text) {
     auto& [known, body] = bodies_[id];
     if (body && known == cases) return body;
-    syntax::Library::Body made = code_.body_from(id, text());
+    LoweredBody made = code_.body_from(id, text());
     made.is_final = false;
     known = cases;
-    return body = std::make_shared<const syntax::Library::Body>(std::move(made));
+    return body = std::make_shared<const LoweredBody>(std::move(made));
   };
   const std::string name = world.program[id].name;
   if (name == array_like_table(world).name)

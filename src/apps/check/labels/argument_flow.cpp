@@ -136,6 +136,7 @@ class LineFlow {
     });
   }
 
+  /// A check compares the parameter, and throws or returns the outcome.
   [[nodiscard]] bool passes_to_check(classfile::ClassPath& classes, std::size_t parameter) const {
     return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
       if (!classfile::is_call(i.opcode) || is_active_call(i)) return false;
@@ -147,8 +148,9 @@ class LineFlow {
       classfile::Hierarchy hierarchy(classes, analysis::no_built_in);
       const auto callee = analysis::direct_target(hierarchy, called(*at_.file, i));
       return callee &&
-             std::ranges::count(callee->method->code->instructions, Opcode::athrow,
-                                &Instruction::opcode) > 0 &&
+             (callee->method->descriptor.ends_with(")Z") ||
+              std::ranges::count(callee->method->code->instructions, Opcode::athrow,
+                                 &Instruction::opcode) > 0) &&
              LineFlow({callee->owner->file, callee->method, 0, {}})
                  .compares(static_cast<std::size_t>(at - arguments.begin()));
     });

@@ -244,8 +244,23 @@ class Labeller::Rules {
     return callee_ != nullptr && (flow_.is_returned || entry_name() == callee_name());
   }
 
+  /// javac compiles the dereference in `a.new B()` and `a::m` to `dup`, a call of requireNonNull, and `pop`.
+  [[nodiscard]] bool is_null_check_of_javac() const {
+    if (lines_.empty() || callee_name() != "requireNonNull") return false;
+    const CodeLine& at = lines_.front();
+    std::vector<const classfile::Instruction*> calls = suspects_in(at);
+    std::erase_if(calls, [&](const classfile::Instruction* i) {
+      return i->opcode != classfile::Opcode::invokestatic || called(*at.file, *i).name != at.callee;
+    });
+    // A call follows its argument, and is not the last instruction.
+    return !calls.empty() && std::ranges::all_of(calls, [](const classfile::Instruction* i) {
+      return std::prev(i)->opcode == classfile::Opcode::dup &&
+             std::next(i)->opcode == classfile::Opcode::pop;
+    });
+  }
+
   [[nodiscard]] bool is_by_helper() const {
-    if (callee_ == nullptr) return false;
+    if (callee_ == nullptr || is_null_check_of_javac()) return false;
     const Method* thrower = code_.method(cause_.stack.front());
     return (callee_->owner == "java/util/Objects" &&
             std::ranges::count(kChecks, callee_name()) > 0) ||
@@ -253,7 +268,7 @@ class Labeller::Rules {
            callee_name().ends_with("Exact");
   }
 
-  /// The entry, or a void method that it calls, throws such an exception itself.
+  /// The entry, or a method that it calls, throws such an exception itself.
   [[nodiscard]] bool has_explicit_check() const {
     const auto throws_it = [&](const ClassFile& c, const Method* m) {
       return m != nullptr && std::ranges::any_of(m->code->instructions, [&](const auto& i) {
@@ -270,7 +285,9 @@ class Labeller::Rules {
              if (called(c, i).owner.name == "java/util/Objects" &&
                  called(c, i).name.starts_with("check"))
                return is("IndexOutOfBoundsException");
-             if (called(c, i).type->returns) return false;
+             // A method with a result is a check only if it returns the number that it has tested.
+             if (called(c, i).type->returns && !called(c, i).descriptor.ends_with(")I"))
+               return false;
              classfile::Hierarchy hierarchy(code_.classes(), analysis::no_built_in);
              const auto callee = analysis::direct_target(hierarchy, called(c, i));
              return callee && throws_it(*callee->owner->file, callee->method);
