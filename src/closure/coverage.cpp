@@ -61,6 +61,12 @@ void CodeCoverage::add(const Run& run, ExprId at) {
         .insert({world_.facts(program[call->callee].owner).name, world_.line_of(at)});
 }
 
+void CodeCoverage::forget_runs() {
+  has_run_.clear();
+  lines_.clear();
+  tests_.clear();
+}
+
 void CodeCoverage::enter(const Run& run, syntax::MethodId method) {
   const ClassFacts& owner = world_.facts(world_.program()[method].owner);
   const Surface& surface = world_.surface();

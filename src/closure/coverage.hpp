@@ -17,6 +17,8 @@ class CodeCoverage {
   void add(const Run& run, ExprId at);
   /// The run begins the body of the method.
   void enter(const Run& run, syntax::MethodId method);
+  /// The search starts again, and the code has to run in its new states.
+  void forget_runs();
   /// Static state or a cut length limits the paths of a call whatever its operands are.
   void bound_all_calls() { are_all_bounded_ = true; }
 

@@ -35,8 +35,7 @@ bool Failures::add(report::Cause cause, const Moves& moves, const Surface& surfa
                          : !request_.is_library(frame.owner);
   const std::size_t first = call.member->callable.has_receiver() ? 1 : 0;
   for (std::size_t n = first; n < call.operands.size(); ++n)
-    if (call.operands[n].kind == From::Kind::null || call.operands[n].nulls != 0)
-      cause.null_arguments.push_back(n - first);
+    if (call.operands[n].has_null()) cause.null_arguments.push_back(n - first);
   const Reached found{call.member->method, site_of(cause)};
   if (!is_wanted(found.method) && !request_.suspects.contains(found.site) &&
       !request_.known.contains(found.site))
@@ -87,10 +86,11 @@ void Failures::note(Reached found, const Moves& moves, const Surface& surface) {
 }
 
 report::Label Failures::label_of(const report::Cause& cause) {
-  std::set<Line> lines;
-  for (const report::Cause::Frame& frame : cause.stack) lines.insert({frame.owner, frame.line});
+  Calls calls;
+  for (const report::Cause::Frame& frame : cause.stack)
+    calls.emplace(Line{frame.owner, frame.line}, frame.instruction);
   const auto [at, is_new] = labels_.try_emplace(
-      {site_of(cause), std::move(lines), cause.is_by_throw, cause.null_arguments});
+      {site_of(cause), std::move(calls), cause.is_by_throw, cause.null_arguments});
   if (is_new) at->second = request_.label(cause);
   return at->second;
 }

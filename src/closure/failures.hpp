@@ -29,6 +29,7 @@ class Failures {
   void tell(Evidence& evidence) const;
 
  private:
+  using Calls = std::set<std::pair<Line, std::optional<std::uint32_t>>>;  // with the instructions
   struct Tried {
     Reached reached;
     std::size_t states = 0, last_state = 0;  // in which it was seen
@@ -45,8 +46,7 @@ class Failures {
   const Request& request_;
   std::set<Site> open_, refusals_{};
   std::vector<Tried> all_{};
-  std::map<std::tuple<Site, std::set<Line>, bool, std::vector<std::size_t>>, report::Label>
-      labels_{};
+  std::map<std::tuple<Site, Calls, bool, std::vector<std::size_t>>, report::Label> labels_{};
   task::Work work_ = 0;
   bool has_bug_ = false;
 };

@@ -19,6 +19,7 @@ struct From {
   std::size_t index = 0;  // into Held, or into the makers of the surface
   unsigned nulls = 0;     // a bit for each operand of the maker that is null
 
+  [[nodiscard]] bool has_null() const { return kind == Kind::null || nulls != 0; }
   [[nodiscard]] From part(std::size_t n) const {
     return {(nulls >> n & 1U) != 0 ? Kind::null : Kind::any};
   }

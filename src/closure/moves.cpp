@@ -2,6 +2,7 @@
 // The successors of a state: the calls that a caller can make in it, and the objects that the caller can keep.
 #include <heapsum/lower/origin.hpp>
 
+#include "blame.hpp"
 #include "results.hpp"
 #include "search.hpp"
 
@@ -177,13 +178,17 @@ void Search::go_on(const Run& run, Move move) {
     keep(run, move, {start_.held.begin(), start_.held.begin() + kRoots}, result);
 }
 
-/// The labels take each deliberate throw for a refusal. The caller is hardly to blame for the two kinds that are doubted here.
+/// The caller is hardly to blame for the three kinds of refusal that are doubted here.
 void Search::note_throw(const Run& run, const Move& move) {
   const report::Cause cause = paths_.cause_of(run);
   if (!shared_.failures.add(cause, frontier_.moves_to(move), surface_) || !surface_.is_trusting())
     return;
   const std::string thrown = drivers::short_name(cause.thrown);
   found_.refused_with.insert(thrown);
+  if (move.member->method != nullptr && has_blameless_arguments(world_, run, move, cause))
+    note(*move.member, {Rule::failures_are_confirmed,
+                        {},
+                        fmt::format("throws {} without a bad argument", thrown)});
   if (cause.stack.size() > 1 && move.oddity == Oddity::none &&
       thrown != "UnsupportedOperationException")
     only_throwing_.emplace(move.member, thrown);

@@ -162,12 +162,16 @@ std::vector<Run> Operands::call(ExprId item, const std::vector<From>& operands,
                                                        : new_value(run, item, n, from));
   }
   std::vector<Run> ends;
-  for (auto& [run, values] : all)
+  for (auto& [run, values] : all) {
+    for (const Value& v : values)
+      if (const auto* n = std::get_if<NumberTerm>(&v); n != nullptr && !n->is_float())
+        run.integers.push_back(*n);
     if (run.obstacle)
       ends.push_back(std::move(run));
     else
       std::ranges::move(paths_.of_call(std::move(run), item, std::move(values)),
                         std::back_inserter(ends));
+  }
   return ends;
 }
 

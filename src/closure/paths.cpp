@@ -199,8 +199,12 @@ report::Cause Paths::cause_of(const Run& run) {
     if (call == nullptr) return;
     const syntax::Method& m = program[call->callee];
     const ClassFacts& owner = world_.facts(m.owner);
-    if (!owner.name.empty() && !owner.is_lambda && m.owner != program.entry_owner)
+    if (!owner.name.empty() && !owner.is_lambda && m.owner != program.entry_owner) {
       cause.stack.push_back({owner.name, m.name, world_.line_of(at)});
+      const auto& offsets = world_.names().instructions;
+      if (const auto found = offsets.find(at); found != offsets.end())
+        cause.stack.back().instruction = found->second;
+    }
     at = call->call;
   });
   const semantics::Outcome& end = run.config.outcome();

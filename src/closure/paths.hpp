@@ -19,6 +19,7 @@ class Paths {
   /// The run has thrown. `is_users` of the frames is left to the caller.
   report::Cause cause_of(const Run& run);
   [[nodiscard]] const CodeCoverage& coverage() const { return coverage_; }
+  CodeCoverage& coverage() { return coverage_; }
   OpaqueSteps& opaque() { return opaque_; }
   [[nodiscard]] const OpaqueSteps& opaque() const { return opaque_; }
   /// A path was left out because it allocates more than kChosenLength elements.

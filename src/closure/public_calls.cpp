@@ -30,7 +30,13 @@ bool Surface::is_left_to_trust(const Member& m) {
   if (m.method == nullptr) {
     const classfile::Field& f =
         *api_.hierarchy().field(name.owner, name.name, name.descriptor).value().field;
-    return (!f.flags.is_public() || f.type.is_array()) && left(encapsulated_);
+    const std::string type(f.type.class_name);
+    // A caller can only write to an array of values. One of objects hands them out.
+    const bool has_only_values = f.type.is_array() && (type.empty() || is_plain_value(type));
+    // The constants of a class are arguments of its methods, unless they are sentinels.
+    const bool is_constant =
+        f.flags.is_static() && f.flags.is_final() && !f.type.is_array() && !is_node(type);
+    return (has_only_values || (!f.flags.is_public() && !is_constant)) && left(encapsulated_);
   }
   if (name.name == "<init>" && is_node(name.owner))
     return is_idle_constructor(m) || left(encapsulated_);

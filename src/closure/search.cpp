@@ -61,6 +61,8 @@ Evidence Search::explore() {
   at_bound_.clear();
   bound_ = kNodes;
   found_.nodes = 0;
+  found_.called.clear();
+  paths_.coverage().forget_runs();
   frontier_.add(states_.after({world_.start()}, Held(kRoots), bound_), {});
   if (!drain() && !stop_.empty())
     note({Rule::only_size_cuts, "some states", fmt::format("are unexplored, because {}", stop_)});
@@ -129,8 +131,9 @@ void Search::add_grounds(Evidence& to) const {
     to.bounds.insert(fmt::format("chosen array lengths up to {}", kChosenLength));
   if (has_comparator_) to.bounds.insert("the reverse order as comparator");
   if (!surface_.encapsulated().empty())
-    to.trusted.insert({"encapsulated", "callers write no field and construct no node: " +
-                                           first_few(surface_.encapsulated())});
+    to.trusted.insert(
+        {"encapsulated", "callers write no field, read only public ones and construct no node: " +
+                             first_few(surface_.encapsulated())});
   if (has_null_elements_)
     to.trusted.insert(
         {"non-null-elements", "callers pass no null as an element, a key or a comparator"});

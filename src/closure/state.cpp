@@ -87,11 +87,12 @@ class StateWriter {
     if (of.is_array && world_.surface().is_trusting()) count_elements(object);
   }
 
-  /// A class without links grows in its arrays.
+  /// A class without links grows in its arrays. A count is no element: it stands for a literal, which the cell had from the start.
   void count_elements(const semantics::Object& array) {
     const auto count = static_cast<std::uint32_t>(
         std::ranges::count_if(array.fields.contents(), [&](const Value& v) {
-          if (const auto* n = std::get_if<NumberTerm>(&v)) return !n->is_literal();
+          if (const auto* n = std::get_if<NumberTerm>(&v))
+            return !n->is_literal() && !is_count(world_.terms(), run_, *n);
           const Location l = location_of(v);
           return run_.is_opaque(l) || (l.is_object() && !constants_.has(l) &&
                                        world_.facts(run_.config.heap[l].of).is_value);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include <heapsum/analysis/data_flow.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
 namespace heapsum::closure {
@@ -19,6 +20,30 @@ std::vector<const classfile::Field*> instance_fields(programs::Api& api, const s
       for (const classfile::Field& f : k->file->fields)
         if (!f.flags.is_static()) all.push_back(&f);
   return all;
+}
+
+/// The method stores into the array of a static field or into one of its rows, or passes them to a void method.
+bool may_change(const ClassFile& c, const classfile::Method& m, const classfile::Field& table) {
+  using classfile::Opcode;
+  const auto reads_it = [&](const classfile::Instruction& i) {
+    return i.opcode == Opcode::getstatic && field_of(c, i).name == table.name;
+  };
+  if (m.name == "<clinit>" || !m.code || std::ranges::none_of(m.code->instructions, reads_it))
+    return false;
+  const analysis::DataFlow flow(c, m);
+  const auto is_it = [&](analysis::ValueOrigin array) {
+    for (std::size_t n = 1; n < table.type.dimensions && array.producer != nullptr &&
+                            array.producer->opcode == Opcode::aaload;
+         ++n)
+      array = flow.operand(*array.producer, 1);
+    return array.producer != nullptr && reads_it(*array.producer);
+  };
+  return std::ranges::any_of(m.code->instructions, [&](const classfile::Instruction& i) {
+    if (is_within(i.opcode, Opcode::iastore, Opcode::sastore))
+      return is_it(flow.operand(i, stack_effect(c, i).takes - 1));
+    return is_within(i.opcode, Opcode::invokevirtual, Opcode::invokeinterface) &&
+           !called(c, i).type->returns && std::ranges::any_of(flow.arguments(i), is_it);
+  });
 }
 
 }  // namespace
@@ -74,10 +99,18 @@ bool is_linked(programs::Api& api, const std::string& owner) {
 
 bool is_stateless(programs::Api& api, const ClassFile& c, const classfile::Method& m) {
   const std::string name(c.name);
-  const auto is_state = [](const classfile::Field& f) {
+  const std::vector<const ClassFile*> nest = api.nest(classfile::top_level(name));
+  const auto is_changed = [&](const classfile::Field& table) {
+    return table.type.is_array() && std::ranges::any_of(nest, [&](const ClassFile* in) {
+             return std::ranges::any_of(in->methods, [&](const classfile::Method& one) {
+               return may_change(*in, one, table);
+             });
+           });
+  };
+  const auto is_state = [&](const classfile::Field& f) {
     const bool is_table = f.type.class_name.empty() || is_plain_value(f.type.class_name);
     return f.flags.is_static() && !f.flags.is_synthetic() && !f.flags.is_enum() &&
-           !(f.flags.is_final() && is_table);
+           (!f.flags.is_final() || !is_table || is_changed(f));
   };
   const auto has_state = [&](const ClassFile* in) {
     return std::ranges::any_of(in->fields, is_state);
@@ -86,8 +119,7 @@ bool is_stateless(programs::Api& api, const ClassFile& c, const classfile::Metho
     return type.class_name == name ||
            (!type.class_name.empty() && !is_of_the_runtime(type.class_name));
   };
-  return m.flags.is_static() &&
-         std::ranges::none_of(api.nest(classfile::top_level(name)), has_state) &&
+  return m.flags.is_static() && std::ranges::none_of(nest, has_state) &&
          ((instance_fields(api, name).empty() &&
            instance_fields(api, classfile::top_level(name)).empty()) ||
           std::ranges::none_of(m.type->parameters, is_own));

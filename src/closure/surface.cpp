@@ -27,21 +27,6 @@ bool is_mere_caller(const Klass& k) {
          (k.is_interface() || k.name == classfile::kObject || k.name == classfile::kEnum);
 }
 
-/// Returns the method that a call runs on an object of the class.
-std::optional<classfile::MethodPlace> behind_bridge(classfile::Hierarchy& classes,
-                                                    const std::string& of,
-                                                    const classfile::Method& m) {
-  const auto place = classes.method(of, m.name, m.descriptor);
-  if (!place || !place->method->flags.is_bridge() || !place->method->code) return place;
-  for (const classfile::Instruction& i : place->method->code->instructions) {
-    if (!classfile::is_call(i.opcode)) continue;
-    const classfile::MethodRef& callee = called(*place->owner->file, i);
-    return i.opcode == Opcode::invokespecial ? classes.method(callee)
-                                             : classes.method(of, callee.name, callee.descriptor);
-  }
-  return place;
-}
-
 /// Returns each supertype that a caller can name, paired with each class from which that has members.
 std::vector<std::pair<const Klass*, const ClassFile*>> views_of(classfile::Hierarchy& classes,
                                                                 const std::string& name) {
@@ -56,6 +41,20 @@ std::vector<std::pair<const Klass*, const ClassFile*>> views_of(classfile::Hiera
 }
 
 }  // namespace
+
+std::optional<classfile::MethodPlace> behind_bridge(classfile::Hierarchy& classes,
+                                                    const std::string& of,
+                                                    const classfile::Method& m) {
+  const auto place = classes.method(of, m.name, m.descriptor);
+  if (!place || !place->method->flags.is_bridge() || !place->method->code) return place;
+  for (const classfile::Instruction& i : place->method->code->instructions) {
+    if (!classfile::is_call(i.opcode)) continue;
+    const classfile::MethodRef& callee = called(*place->owner->file, i);
+    return i.opcode == Opcode::invokespecial ? classes.method(callee)
+                                             : classes.method(of, callee.name, callee.descriptor);
+  }
+  return place;
+}
 
 std::string class_in(const std::string& descriptor) {
   return descriptor.starts_with('L') ? descriptor.substr(1, descriptor.size() - 2) : "";

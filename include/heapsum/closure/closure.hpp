@@ -132,6 +132,10 @@ std::string structure_of(programs::Api& api, const std::string& owner);
 bool is_linked(programs::Api& api, const std::string& owner);
 /// Returns those classes, and their subclasses in the owner's nest.
 std::set<std::string> nodes_of(programs::Api& api, const std::string& owner);
+/// Returns the method that a call runs on an object of the class.
+std::optional<classfile::MethodPlace> behind_bridge(classfile::Hierarchy& classes,
+                                                    const std::string& of,
+                                                    const classfile::Method& m);
 /// The method is static, and neither a parameter nor a static field gives it a state that calls build.
 bool is_stateless(programs::Api& api, const classfile::ClassFile& c, const classfile::Method& m);
 

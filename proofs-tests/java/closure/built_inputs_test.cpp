@@ -109,6 +109,23 @@ const std::vector<Case> kMembers = {
     {"SharedBuilder", "public void m(StringBuilder a, StringBuilder b) { if (a.length() > 0) { b.setLength(0); a.deleteCharAt(0); } }", 5, "contents of a string"},
     {"OwnHasNext", "private class It { Cell<T> c = top; boolean hasNext() { return top != null; } void next() { if (c == null) throw new NoSuchElementException(); c = c.next; } } public void m() { for (It it = new It(); it.hasNext(); ) it.next(); }", 5, "its own iterator"},
     {"NullStream", "private java.io.PrintStream log; public void m() { if (size == 100) log.println(size); }", 5, "has code that never ran"},
+    {"BesideCounters", "private final int[] uses = new int[24]; public void m() { uses[0]++; if (size == 4) top = null; }", 10, "s.m()"},
+    {"CountersInRows", "private final long[][] uses = new long[2][12]; public int m() { uses[1][3]++; return 7 / (size - 3); }", 10, "s.m()"},
+    {"PackageConstant", "static final class Step { private final int n; private Step(int n) { this.n = n; } } static final Step TWO = new Step(2); public void m(Step s) { if (s.n == 2) top = null; }", 10, "S.TWO"},
+    {"PublicArrayOfObjects", "public static final class Box { private Box() { } public int get() { return 7 / 0; } } public final Box[] boxes = {new Box()};", 5, "S.boxes hands out"},
+    {"PublicArrayOfNumbers", "public final int[] marks = {1}; public int m() { return 7 / marks[0]; }", 0, "S.marks"},
+    {"OwnIndexBesideArgument", "private final int[] a = new int[2]; public void m(int i) { a[i] = a[size]; }", 10, "index out of bounds"},
+    {"OwnIndexInSecondCall", "private final List<Integer> a = Arrays.asList(1, 2); public int m(int i) { return a.get(size) + a.get(i); }", 10, "bounds: this.a.get(this.size)"},
+    {"OverrunBehindHelper", "private final int[] a = new int[2]; private int ok(int i) { if (i < 0 || i >= size) throw new IndexOutOfBoundsException(); return i; }\n/** @throws IndexOutOfBoundsException for a bad i */\npublic int m(int i) { return a[ok(i)]; }", 10, "s.m(2)"},
+    {"OverrunBehindPredicate", "private final int[] a = new int[2]; private boolean has(int i) { return i >= 0 && i < size; } public int m(int i) { return has(i) ? a[i] : 0; }", 10, "s.m(2)"},
+    {"OverrunBehindChain", "private final int[] a = new int[2]; private boolean has(int i) { return fits(i); } private boolean fits(int i) { return i >= 0 && i < size; } public int m(int i) { return has(i) ? a[i] : 0; }", 5, "without a bad argument"},
+    {"BadIndex", "private final int[] a = new int[2]; public int m(int i) { return a[i]; }", 0, "ArrayIndexOutOfBoundsException."},
+    {"NullCheckOfJavac", "private final class In { final class Most { } } private In in; public void m() { if (size == 2) in.new Most(); }", 10, "s.m()"},
+    {"NullCheckOfOwnLink", "public void m() { if (size > 0) Objects.requireNonNull(top.next); }", 5, "S.m() throws NullPointerException without a bad argument"},
+    {"NullCheckOfArgument", "public void m(T t) { push(Objects.requireNonNull(t)); }", 0, "NullPointerException."},
+    {"CastOfOwnNode", "public static class N { private N() { } } public static final class P extends N { } private final N root = new N(); private N last = root; public boolean is(N n) { return n == last; } public void grow() { last = new P(); } public void m() { last = (P) last; }", 5, "ClassCastException without a bad argument"},
+    {"InvariantBesideIterator", "boolean ok() { return (top == null) == (size == 0); } public Runnable m() { return new Runnable() { public void run() { size = 0; } }; }", 10, "runnable.run();", "--assume-method ok"},
+    {"MisspeltInvariant", "boolean ok() { return true; }", 2, "no method with a body okay", "--assume-method okay"},
     {"OtherEntry", "public int m() { return 7 / size; }", 0, "fails in S.second", "--entry second"},
     {"OtherLabel", "", 1, "exclude each other", "--fail-on null"},
 };
@@ -157,6 +174,40 @@ TEST_F(BuiltInputs, AClassWithoutAStateOrWithoutWorkIsInconclusive) {
   write_stack("");
   EXPECT_TRUE(
       ends(folder_.run("heapsum check S.java --inputs built --max-work 1000"), 5, "limit on work"));
+}
+
+TEST_F(BuiltInputs, AnAbstractClassIsCheckedInItsSubclasses) {
+  const auto with = [&](const std::string& pop, const std::string& more) {
+    folder_.write("S.java", R"(public class S extends Base { }
+abstract class Base {
+  private static final class Cell { Cell next; }
+  private Cell top;
+  public void push() { Cell c = new Cell(); c.next = top; top = c; }
+  int step() { return 1; }
+  public void pop() { if (top != null) for (int n = step(); n > 0; n--) top = )" +
+                                pop + "; }\n}\n" + more);
+    return run("heapsum check S.java --inputs built --second-opinion off");
+  };
+  EXPECT_TRUE(ends(with("top.next", ""), 0, kClosed));
+  const ToolRun faulty = with("top.next.next", "");
+  EXPECT_TRUE(ends(faulty, 10, "s.push(); s.pop()"));
+  EXPECT_FALSE(says(faulty, "pop is not a public call")) << faulty.out;
+  EXPECT_TRUE(
+      ends(with("top.next", "class T extends Base { int step() { return 2; } }"), 10, "t.pop()"));
+}
+
+/// No call leaves an index of 3 in the array, so a check of the method on any array would be a false alarm.
+TEST_F(BuiltInputs, AStaticArrayThatMethodsChangeIsState) {
+  const auto with = [&](const std::string& next, const std::string& store) {
+    folder_.write("A.java", "public class A { private static final int[] NEXT = " + next +
+                                ", AT = {0}; public static int m() { int n = NEXT[AT[0]]; " +
+                                store + "; return n; } }");
+    return run("heapsum check A.java --inputs built --second-opinion off");
+  };
+  EXPECT_TRUE(ends(with("{1, 2, 0}", "AT[0] = n"), 0, kClosed));
+  EXPECT_TRUE(ends(with("{1, 2, 0}", "java.util.Arrays.fill(AT, n)"), 0, kClosed));
+  EXPECT_TRUE(
+      ends(with("{1, 2, 3}", "int[] at = AT; at[0] = n"), 10, "A.m(); A.m(); A.m(); A.m()"));
 }
 
 TEST_F(BuiltInputs, AFolderAndAJarHaveEveryReportAndABaseline) {

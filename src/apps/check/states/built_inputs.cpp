@@ -67,10 +67,12 @@ BuiltInputs::BuiltInputs(const programs::TargetList& list, const Settings& setti
     if (place ? closure::is_stateless(searcher_->api(), *place->owner->file, *place->method)
               : searcher_->applies_to(entry.owner)) {
       numbers.push_back(at);
-
     } else {
+      const auto runs =
+          place ? closure::behind_bridge(searcher_->api().hierarchy(), entry.owner, *place->method)
+                : place;
       classes_[searcher_->structure_of(entry.owner)].push_back(
-          {entry, place ? place->method : nullptr});
+          {entry, runs ? runs->method : nullptr});
     }
   }
   // The `main` beside a structure is one more of its callers.
@@ -89,11 +91,34 @@ BuiltInputs::BuiltInputs(const programs::TargetList& list, const Settings& setti
     const std::string around = closure::structure_of(searcher_->api(), owner);
     return around != owner && classes_.contains(searcher_->structure_of(around));
   });
+  if (!has_entry()) merge_abstract_classes();
   stateless_.methods.clear();
   for (const std::size_t at : numbers) stateless_.methods.push_back(list.methods[at]);
   stateless_.target = [&list, numbers](std::size_t at, const lower::Demand& demand) {
     return list.target(numbers[at], demand);
   };
+}
+
+/// No call builds an object of an abstract class alone. The search of a subclass runs the methods that it inherits.
+void BuiltInputs::merge_abstract_classes() {
+  programs::Api& api = searcher_->api();
+  for (auto base = classes_.begin(); base != classes_.end();) {
+    const std::string& name = base->first;
+    const auto heir = std::ranges::find_if(classes_, [&](const auto& other) {
+      const classfile::ClassFile *above = api.find(name), *below = api.find(other.first);
+      return above != nullptr && above->flags.is_abstract() && below != nullptr &&
+             !below->flags.is_abstract() && api.hierarchy().is_below(other.first, name) &&
+             classfile::top_level(other.first) != classfile::top_level(name);
+    });
+    if (heir == classes_.end()) {
+      ++base;
+      continue;
+    }
+    for (Row& row : base->second)
+      if (std::ranges::count(heir->second, row.method, &Row::method) == 0)
+        heir->second.push_back(std::move(row));
+    base = classes_.erase(base);
+  }
 }
 
 std::vector<CheckedMethod> BuiltInputs::check() {

@@ -24,6 +24,7 @@ class BuiltInputs {
     verdict::Table table{};
   };
 
+  void merge_abstract_classes();
   void check_class(const std::string& owner, std::vector<Row>& rows, std::size_t classes_left);
   [[nodiscard]] verdict::Table table_of(const Row& row, const closure::Evidence& found) const;
   void add_bug(report::Defect bug, verdict::Confirmed::By by, Row& to) const;

@@ -85,6 +85,15 @@ std::string unknown_scope(const programs::Targets& targets, const task::Settings
   return {};
 }
 
+/// With --inputs built, an invariant is tested on the objects that have it. An iterator or a node need not.
+bool has_class_with_invariants(const programs::TargetList& targets, const Settings& settings) {
+  const Budget budget = settings.how.budget.until(
+      task::deadline_of(settings.how.budget.timeout_seconds, task::Clock::now()));
+  for (std::size_t at = 0; at < targets.methods.size() && !budget.is_over(); ++at)
+    if (targets.target(at, {.budget = budget, .extent = {}})) return true;
+  return false;
+}
+
 }  // namespace
 
 Complaints complaints(programs::TargetList& targets, const programs::Wanted& wanted,
@@ -102,6 +111,7 @@ Complaints complaints(programs::TargetList& targets, const programs::Wanted& wan
       limits.scope.size() == limits.scope.count("*"))
     return {};
   const auto all = programs::all_targets(targets, wanted, settings.how.budget.timeout_seconds);
+  if (!all && settings.has_built_inputs && has_class_with_invariants(targets, settings)) return {};
   if (!all) return {.of_program = all.error()};
   targets.took = all.value().took;
   return {.of_settings = unknown_scope(all.value(), settings.how)};
