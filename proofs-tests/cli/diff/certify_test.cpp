@@ -121,7 +121,7 @@ TEST(Certify, RefusesOptionsThatDoNotFit) {
 TEST(Certificate, GetsOnlyUnsatFromTwoSolvers) {
   for (const char* program :
        {"examples/papers/treemap-invariant.javalite --k 2", "examples/lists/contains.javalite",
-        "proofs-tests/bench/textbook/hash-put.javalite",
+        "examples/papers/bst-invariant.javalite", "proofs-tests/bench/textbook/hash-put.javalite",
         "examples/java/SortedList.java --entry insert"}) {
     const ScratchFile file("", ".smt2");
     const std::size_t queries =
