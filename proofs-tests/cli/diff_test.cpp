@@ -32,7 +32,7 @@ TEST(Diff, SaysHowManyPairsAndWhatWasLeftOut) {
   EXPECT_EQ(run.exit_code, 0);
   EXPECT_TRUE(says(run, "pairs of states are related")) << run.out;
   EXPECT_TRUE(says(run, "--k 1 left larger input heaps out")) << run.out;
-  EXPECT_TRUE(says(run, "every step of one is a step of the other")) << run.out;
+  EXPECT_TRUE(says(run, "the two policies agree at every step")) << run.out;
 }
 
 TEST(Diff, ACutIsInconclusive) {

@@ -48,7 +48,7 @@ TEST(Endless, WhatComesBackIsComparedToNoEnd) {
     const ToolRun run = diff_of(method, "12");
     EXPECT_EQ(run.exit_code, 0) << method << run.out << run.err;
     EXPECT_TRUE(says(run, "1 path goes on for ever: it comes back to where it was")) << run.out;
-    EXPECT_TRUE(says(run, "every step of one is a step of the other")) << run.out;
+    EXPECT_TRUE(says(run, "the two policies agree at every step")) << run.out;
   }
 }
 

@@ -100,8 +100,7 @@ TEST(Floats, EveryPolicyDoesTheSame) {
   for (const char* entry : {"Account.is-covered", "Account.reset"}) {
     const ToolRun run = heapsum({"diff", kLedger, "--entry", entry});
     EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
-    EXPECT_NE(run.out.find("every step of one is a step of the other"), std::string::npos)
-        << run.out;
+    EXPECT_NE(run.out.find("the two policies agree at every step"), std::string::npos) << run.out;
   }
 }
 

@@ -50,7 +50,7 @@ TEST(Scheduler, WhoPrintsFewerThanNoPagesIsPaidForIt) {
 TEST(Scheduler, LazyAndSummaryDoTheSameSteps) {
   const ToolRun run = heapsum({"diff", kScheduler, "--k", "3"});
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
-  EXPECT_NE(run.out.find("every step of one is a step of the other"), std::string::npos);
+  EXPECT_NE(run.out.find("the two policies agree at every step"), std::string::npos);
 }
 
 }  // namespace

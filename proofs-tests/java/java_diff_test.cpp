@@ -42,7 +42,7 @@ TEST_P(JavaDiff, EveryStepOfOneIsAStepOfTheOther) {
   for (const std::string& scope : m.own) words.insert(words.end(), {"--scope", scope});
   const ToolRun run = heapsum(words);
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
-  EXPECT_NE(run.out.find("every step of one is a step of the other"), std::string::npos) << run.out;
+  EXPECT_NE(run.out.find("the two policies agree at every step"), std::string::npos) << run.out;
   EXPECT_EQ(run.out.find("for ever") != std::string::npos, m.has_endless_runs) << run.out;
 }
 

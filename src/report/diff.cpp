@@ -52,11 +52,11 @@ std::string sides_text(const auto& f) {
 }
 
 const char* conclusion(const std::string& verdict) {
-  if (verdict == kRelated) return "every step of one is a step of the other";
+  if (verdict == kRelated) return "the two policies agree at every step";
   if (verdict == kRelatedWithinBounds)
-    return "within the accepted bounds, every step of one is a step of the other";
+    return "within the accepted bounds, the two policies agree at every step";
   if (verdict == kRelatedOnSamples)
-    return "related on samples: on these paths, every step of one is a step of the other";
+    return "related on samples: on these paths, the two policies agree at every step";
   return verdict == kDisagreement ? "they disagree"
                                   : "no disagreement, but not everything was compared";
 }

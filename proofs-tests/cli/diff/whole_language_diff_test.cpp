@@ -23,7 +23,7 @@ TEST(DiffOfContracts, RelatesAllPoliciesOnFrames) {
         "(invariant ((this $ n) > 0)) (N m [N a] (modifies (this $ *)) (a $ next := this))"})
     for (const char* options :
          {"", "--sets listed", "--left lazier#", "--right lazier", "--sample 20"})
-      EXPECT_TRUE(ends(diff_of(members, options), 0, "every step of one is a step of the other"))
+      EXPECT_TRUE(ends(diff_of(members, options), 0, "the two policies agree at every step"))
           << members << options;
 }
 
@@ -32,7 +32,7 @@ TEST(DiffOfContracts, RelatesCallsByContract) {
        {"(bool m [N a] (((call A a) $ given) = a))",
         "(bool m (var N x := (new N) in (((call A x) $ given) = ((call A) $ given))))"})
     for (const char* options : {"", "--sample 20"})
-      EXPECT_TRUE(ends(diff_of(members, options), 0, "every step of one is a step of the other"))
+      EXPECT_TRUE(ends(diff_of(members, options), 0, "the two policies agree at every step"))
           << members << options;
 }
 

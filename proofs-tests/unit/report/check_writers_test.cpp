@@ -108,7 +108,7 @@ TEST_F(CheckWriters, ALongReportCountsSimilarReasonsAndKeepsEachKind) {
 
 TEST_F(CheckWriters, AStateThatOnlyOddCallsReachIsCountedOnce) {
   add(Label::unreached_state).made_by = {"L l = new L(null)", "l.at()"};
-  EXPECT_TRUE(has("1 defect that needs an object: 1 reached by calls")) << text();
+  EXPECT_TRUE(has("1 defect needs an object as input; 1 reached by calls")) << text();
 }
 
 TEST_F(CheckWriters, AConditionLosesTheTestsThatDependOnAFieldOfTheJdk) {

@@ -187,7 +187,7 @@ class CheckText {
   [[nodiscard]] std::string excuses() const {
     if (f_.excused == 0) return {};
     return fmt::format(": {} excused, and {}", counted(f_.excused, "defect is", "defects are"),
-                       f_.gate() == Verdict::violation      ? "at least one is not"
+                       f_.gate() == Verdict::violation      ? "the others are not"
                        : f_.gate() == Verdict::inconclusive ? "the rest is inconclusive"
                        : f_.gate() == Verdict::safe         ? "nothing else fails"
                                                             : "nothing else fails within bounds");
@@ -460,9 +460,8 @@ class CheckText {
       return !d.made_by.empty() || !d.not_made.empty() || d.label == Label::unreached_state;
     });
     if (asked == 0) return;
-    fmt::print(out_, "{}: {} reached by calls\n",
-               counted(asked, "defect that needs an object", "defects that need objects"),
-               by_calls);
+    fmt::print(out_, "{} an object as input; {} reached by calls\n",
+               counted(asked, "defect needs", "defects need"), by_calls);
   }
 
   const CheckFindings& f_;
