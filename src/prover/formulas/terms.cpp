@@ -15,15 +15,15 @@ Wide floor_of(Wide a, Wide b) { return a / b - (a % b < 0 ? 1 : 0); }
 
 Sort numbers(Wide a, Wide b) { return {false, {std::min(a, b), std::max(a, b)}}; }
 
-}  // namespace
-
-std::size_t Terms::Hash::operator()(const Shape& shape) const {
-  constexpr std::size_t kFactor = 1'000'003;
-  auto hash =
-      static_cast<std::size_t>(shape.constant) * kFactor + static_cast<std::size_t>(shape.op);
+std::uint64_t hash_of(const Shape& shape) {
+  constexpr std::uint64_t kFactor = 0x9E3779B97F4A7C15U;
+  std::uint64_t hash =
+      static_cast<std::uint64_t>(shape.constant) * kFactor + static_cast<std::uint64_t>(shape.op);
   for (const Term t : shape.operands) hash = hash * kFactor + t.index();
-  return hash;
+  return hash * kFactor;
 }
+
+}  // namespace
 
 Terms::Terms(Meter& meter) : meter_(meter), nodes_(1) {
   make({Op::truth, 0}, kBool);
@@ -42,13 +42,15 @@ bool Terms::is_constant(Term t) const {
 }
 
 Term Terms::make(const Shape& shape, Sort sort, Time time) {
-  const auto [at, is_new] = index_.try_emplace(shape, nodes_.size());
-  if (!is_new) return at->second;
+  const Term next(nodes_.size());
+  const Term found(index_.find_or_add(hash_of(shape), next.value,
+                                      [&](std::uint32_t n) { return shape == nodes_[n]; }));
+  if (found != next) return found;
   sort.is_nonzero |= sort.range.low > 0 || sort.range.high < 0;
   for (const Term t : shape.operands) time = std::max(time, nodes_[t.index()].time);
   nodes_.push_back({shape, sort, time});
   meter_.step();
-  return at->second;
+  return next;
 }
 
 Term Terms::number(Wide n) { return make({Op::number, n}, numbers(n, n)); }

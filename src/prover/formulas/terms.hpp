@@ -11,6 +11,7 @@
 #include <vector>
 
 #include <heapsum/base/id.hpp>
+#include <heapsum/base/index_table.hpp>
 
 namespace heapsum::prover {
 
@@ -119,9 +120,6 @@ class Terms {
 
  private:
   static constexpr int kDepthOfCases = 4;
-  struct Hash {
-    std::size_t operator()(const Shape& shape) const;
-  };
   struct Offset {
     Term rest;  // kNoTerm for a constant
     Wide constant;
@@ -135,7 +133,7 @@ class Terms {
   Meter& meter_;
   std::vector<Node> nodes_;
   std::vector<std::pair<Sort, Time>> symbols_;
-  std::unordered_map<Shape, Term, Hash> index_;
+  IndexTable index_;  // of nodes_
   std::unordered_map<Term, std::vector<Fact>> facts_;
 };
 
