@@ -20,7 +20,7 @@ bool may_be_wild(World& world, const Run& run, NumberTerm n) {
 }  // namespace
 
 bool has_blameless_arguments(World& world, const Run& run, const Move& call,
-                             const report::Cause& cause) {
+                             const report::Cause& cause, const analysis::Parameters& sources) {
   const bool is_in_jdk = cause.stack.empty() || classfile::is_of_the_runtime(cause.stack[0].owner);
   if (cause.is_by_throw && (!is_in_jdk || classfile::is_of_the_runtime(call.member->owner->name)))
     return false;
@@ -30,12 +30,20 @@ bool has_blameless_arguments(World& world, const Run& run, const Move& call,
   if (cause.thrown == "java/lang/ClassCastException")
     return std::ranges::none_of(call.member->method->type->parameters,
                                 &classfile::FieldType::is_reference);
-  // Without a number among the arguments, only documentation or an array of the caller's excuses an index.
   const auto is_made = [](From from) { return from.kind == From::Kind::made; };
-  return cause.thrown.ends_with("IndexOutOfBoundsException") && !run.integers.empty() &&
-         std::ranges::none_of(call.operands, is_made) &&
-         std::ranges::none_of(run.integers,
-                              [&](NumberTerm n) { return may_be_wild(world, run, n); });
+  if ((!cause.thrown.ends_with("IndexOutOfBoundsException") &&
+       cause.thrown != "java/lang/NegativeArraySizeException") ||
+      std::ranges::any_of(call.operands, is_made))
+    return false;
+  // If the path has checked no number, documentation may excuse an index that the arguments have no part in.
+  bool has_checked_one = false;
+  for (const auto& [operand, number] : run.integers) {
+    if (!may_be_wild(world, run, number))
+      has_checked_one = true;
+    else if (operand - first >= sources.size() || sources[operand - first])
+      return false;
+  }
+  return has_checked_one;
 }
 
 }  // namespace heapsum::closure

@@ -9,6 +9,6 @@ namespace heapsum::closure {
 
 /// The run of the call has thrown, not by a `throw` of the program, and has no argument that explains the exception.
 bool has_blameless_arguments(World& world, const Run& run, const Move& call,
-                             const report::Cause& cause);
+                             const report::Cause& cause, const analysis::Parameters& sources);
 
 }  // namespace heapsum::closure

@@ -39,9 +39,10 @@ std::string failure_text(const Reached& failure) {
   const std::string line = line_text(failure.site);
   if (!failure.confirmed)
     return fmt::format("a state fails at {}, and the search did not reproduce that by calls", line);
-  if (failure.site.thrown.empty()) return "calls that pass null or use internal helpers do not end";
-  return fmt::format("calls {}fail at {}",
-                     failure.is_odd ? "that pass null or use internal helpers " : "", line);
+  return fmt::format("calls {}{}: {}",
+                     failure.is_odd ? "that pass null or use internal helpers " : "",
+                     failure.site.thrown.empty() ? "do not end" : "fail at " + line,
+                     fmt::join(failure.confirmed->made_by, "; "));
 }
 
 std::vector<Obstacle> obstacles_to(const Evidence& found, const classfile::Method* method,

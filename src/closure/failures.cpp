@@ -27,7 +27,8 @@ bool may_be_misuse(const Failures::Moves& moves, const Surface& surface) {
 
 }  // namespace
 
-bool Failures::add(report::Cause cause, const Moves& moves, const Surface& surface) {
+std::optional<Blame> Failures::add(report::Cause cause, const Moves& moves,
+                                   const Surface& surface) {
   const Move& call = *moves.back();
   for (report::Cause::Frame& frame : cause.stack)
     frame.is_users = classfile::is_of_the_runtime(frame.owner)
@@ -39,16 +40,16 @@ bool Failures::add(report::Cause cause, const Moves& moves, const Surface& surfa
   const Reached found{call.member->method, site_of(cause)};
   if (!is_wanted(found.method) && !request_.suspects.contains(found.site) &&
       !request_.known.contains(found.site))
-    return false;
-  const report::Label label = label_of(cause);
+    return {};
+  const Blame blame = blame_of(cause);
   // A null in a field has that label too, if the class seems to expect the call of a setter.
-  if (label == report::Label::null_argument && !cause.null_arguments.empty()) return true;
-  if (label == report::Label::rejected_argument) {
+  if (blame.label == report::Label::null_argument && !cause.null_arguments.empty()) return blame;
+  if (blame.label == report::Label::rejected_argument) {
     refusals_.insert(found.site);
-    return true;
+    return blame;
   }
   note(found, moves, surface);
-  return false;
+  return {};
 }
 
 void Failures::add_endless(const Moves& moves, const Surface& surface) {
@@ -85,13 +86,13 @@ void Failures::note(Reached found, const Moves& moves, const Surface& surface) {
   replay(at->reached, calls_of(moves, surface));
 }
 
-report::Label Failures::label_of(const report::Cause& cause) {
+Blame Failures::blame_of(const report::Cause& cause) {
   Calls calls;
   for (const report::Cause::Frame& frame : cause.stack)
     calls.emplace(Line{frame.owner, frame.line}, frame.instruction);
-  const auto [at, is_new] = labels_.try_emplace(
+  const auto [at, is_new] = blames_.try_emplace(
       {site_of(cause), std::move(calls), cause.is_by_throw, cause.null_arguments});
-  if (is_new) at->second = request_.label(cause);
+  if (is_new) at->second = request_.blame(cause);
   return at->second;
 }
 

@@ -16,8 +16,8 @@ class Failures {
 
   /// The last of the moves fails.
   using Moves = std::vector<const Move*>;
-  /// Returns whether the labels blame the arguments.
-  bool add(report::Cause cause, const Moves& moves, const Surface& surface);
+  /// Returns nothing unless the labels blame the arguments.
+  std::optional<Blame> add(report::Cause cause, const Moves& moves, const Surface& surface);
   void add_endless(const Moves& moves, const Surface& surface);
   /// The last move calls an invariant.
   void add_broken(const Moves& moves, const Surface& surface);
@@ -39,14 +39,14 @@ class Failures {
   [[nodiscard]] bool is_wanted(const classfile::Method* method) const {
     return request_.methods.empty() || request_.methods.contains(method);
   }
-  report::Label label_of(const report::Cause& cause);
+  Blame blame_of(const report::Cause& cause);
   void replay(Reached& failure, const std::vector<drivers::TracedCall>& calls);
 
   programs::Api& api_;
   const Request& request_;
   std::set<Site> open_, refusals_{};
   std::vector<Tried> all_{};
-  std::map<std::tuple<Site, Calls, bool, std::vector<std::size_t>>, report::Label> labels_{};
+  std::map<std::tuple<Site, Calls, bool, std::vector<std::size_t>>, Blame> blames_{};
   task::Work work_ = 0;
   bool has_bug_ = false;
 };

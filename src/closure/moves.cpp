@@ -163,9 +163,7 @@ void Search::go_on(const Run& run, Move move) {
   Location result = move.throws ? run.raises.back().thrown.object.location()
                                 : location_of(run.config.outcome().value);
   if (std::ranges::count(start_.held, result) > 0 ||
-      (!leads_inside(world_, constants_, run, start_.held, result) &&
-       (move.throws || !is_of_same_file(run, result))) ||
-      !hand_out(run, move, result))
+      !leads_inside(world_, constants_, run, start_.held, result) || !hand_out(run, move, result))
     result = {};
   for (const Location argument : run.lent) {
     Held all = start_.held;
@@ -181,11 +179,12 @@ void Search::go_on(const Run& run, Move move) {
 /// The caller is hardly to blame for the three kinds of refusal that are doubted here.
 void Search::note_throw(const Run& run, const Move& move) {
   const report::Cause cause = paths_.cause_of(run);
-  if (!shared_.failures.add(cause, frontier_.moves_to(move), surface_) || !surface_.is_trusting())
-    return;
+  const auto blame = shared_.failures.add(cause, frontier_.moves_to(move), surface_);
+  if (!blame || !surface_.is_trusting()) return;
   const std::string thrown = drivers::short_name(cause.thrown);
   found_.refused_with.insert(thrown);
-  if (move.member->method != nullptr && has_blameless_arguments(world_, run, move, cause))
+  if (move.member->method != nullptr &&
+      has_blameless_arguments(world_, run, move, cause, blame->sources))
     note(*move.member, {Rule::failures_are_confirmed,
                         {},
                         fmt::format("throws {} without a bad argument", thrown)});
@@ -202,16 +201,6 @@ void Search::note_throw(const Run& run, const Move& move) {
     note(
         *move.member,
         {Rule::failures_are_confirmed, {}, fmt::format("gets a {} from its own iterator", thrown)});
-}
-
-/// The class may have set the fields of such an object in a way that the object's own calls cannot.
-bool Search::is_of_same_file(const Run& run, Location object) {
-  if (!surface_.is_trusting() || !object.is_object() || run.is_opaque(object)) return false;
-  const ClassFacts& of = world_.facts(run.config.heap[object].of);
-  const classfile::ClassFile* c =
-      of.is_jdks || of.is_lambda ? nullptr : surface_.api().find(of.name);
-  return c != nullptr && c->source_file &&
-         c->source_file == surface_.api().find(request_.owner)->source_file;
 }
 
 bool Search::hand_out(const Run& run, const Move& move, Location object) {

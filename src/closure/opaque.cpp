@@ -204,6 +204,7 @@ bool OpaqueSteps::on_chance(Run& run, const syntax::Method& m, Meaning meaning,
   if (!run.is_opaque(on)) return false;
   guard::Terms& terms = world_.terms();
   if (!m.result.resolved.is_number()) return finish_step(run, run.any_truth(terms));
+  has_random_numbers_ = true;
   const NumberTerm any = run.any_number(terms, semantics::number_type(m.result.resolved.kind));
   if (const auto* limit = std::get_if<NumberTerm>(&operands.back())) {
     if (world_.may_hold(run.config.path, !terms.less(NumberTerm(), *limit))) return false;
@@ -220,6 +221,10 @@ bool OpaqueSteps::test_class(Run& run, ExprId at, Location object) {
   // One class stands for all collections of a type.
   if (std::ranges::count(run.lent, object) > 0 && !class_of(run, object).is_array &&
       world_.facts(wanted).is_jdks && !is_in_jdk(world_, run))
+    return refuse(run, Rule::arguments_are_symbolic, "depends on the class of", object);
+  // The instances among the arguments cover a test for the class itself, but not one for a wider or a foreign type.
+  if (object.is_object() && object == run.stranger && cast == nullptr && !is_in_jdk(world_, run) &&
+      !world_.surface().is_built_inside(world_.facts(wanted).name))
     return refuse(run, Rule::arguments_are_symbolic, "depends on the class of", object);
   if (!run.is_opaque(object)) return false;
   if (const ClassFacts& c = class_of(run, object); c.is_value || c.is_builder) return false;

@@ -24,6 +24,7 @@ class OpaqueSteps {
   [[nodiscard]] bool needs_one_bin() const { return needs_one_bin_; }
   /// A step has relied on the contract of equals, hashCode, compareTo or toString.
   [[nodiscard]] bool has_compared() const { return has_compared_; }
+  [[nodiscard]] bool has_random_numbers() const { return has_random_numbers_; }
 
  private:
   enum class Meaning : std::uint8_t {
@@ -69,7 +70,8 @@ class OpaqueSteps {
   std::vector<Run>& forks_;
   std::vector<std::optional<Callee>> callees_{};  // by method
   std::vector<Value> operands_{};
-  bool has_compared_ = false, has_one_bin_ = false, needs_one_bin_ = false;
+  bool has_compared_ = false, has_random_numbers_ = false, has_one_bin_ = false,
+       needs_one_bin_ = false;
 };
 
 }  // namespace heapsum::closure

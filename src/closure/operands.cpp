@@ -141,6 +141,7 @@ void Operands::make(Prepared before, From from, std::vector<Prepared>& into) {
     if (!run.obstacle && run.config.outcome().kind != semantics::OutcomeKind::returned) continue;
     const Value made = run.obstacle ? Value(Reference()) : run.config.outcome().value;
     if (maker.is_container()) run.lent.push_back(location_of(made));
+    if (maker.result == "Ljava/lang/Object;") run.stranger = location_of(made);
     into.emplace_back(Prepared{std::move(run), before.values}).values.push_back(made);
   }
 }
@@ -163,9 +164,9 @@ std::vector<Run> Operands::call(ExprId item, const std::vector<From>& operands,
   }
   std::vector<Run> ends;
   for (auto& [run, values] : all) {
-    for (const Value& v : values)
-      if (const auto* n = std::get_if<NumberTerm>(&v); n != nullptr && !n->is_float())
-        run.integers.push_back(*n);
+    for (std::size_t at = 0; at < values.size(); ++at)
+      if (const auto* n = std::get_if<NumberTerm>(&values[at]); n != nullptr && !n->is_float())
+        run.integers.emplace(at, *n);
     if (run.obstacle)
       ends.push_back(std::move(run));
     else

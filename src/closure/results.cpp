@@ -32,7 +32,7 @@ bool leads_inside(World& world, const Constants& constants, const Run& run, cons
   const std::set<Location> state = reached_from(roots);
   return std::ranges::any_of(handed, [&](Location l) {
     const ClassFacts& of = world.facts(heap[l].of);
-    return state.contains(l) || (of.is_lambda && !of.is_jdks) || of.is_inside;
+    return state.contains(l) || (of.is_lambda && !of.is_jdks) || of.is_inside || of.is_beside;
   });
 }
 

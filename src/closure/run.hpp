@@ -50,7 +50,8 @@ struct Run {
   std::string looked_into{};           // the class of the opaque object that is the obstacle
   bool is_endless = false;             // the obstacle is a loop or a recursion that was cut
   std::vector<Location> lent{};        // the arrays and collections among the arguments
-  std::vector<NumberTerm> integers{};  // among the arguments
+  std::map<std::size_t, NumberTerm> integers{};  // by the number of the operand
+  Location stranger{};  // the argument of equals that stands for all foreign objects
   std::map<Location, Text> texts{};
   bool is_unbounded = false;  // the call has no operand that the bounds limit
 

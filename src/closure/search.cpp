@@ -111,6 +111,13 @@ Evidence Search::so_far() {
   all.lines = paths_.coverage().lines();
   if (surface_.is_trusting()) add_grounds(all);
   if (has_obstacle()) return all;
+  // The printed bound on lengths is about the caller's choices.
+  if (paths_.has_cut_lengths() && paths_.opaque().has_random_numbers())
+    all.obstacles.push_back(
+        {Rule::only_size_cuts,
+         {},
+         fmt::format("an array of more than {} elements, whose length may be random, was left out",
+                     kChosenLength)});
   std::ranges::move(paths_.coverage().unreached(), std::back_inserter(all.obstacles));
   for (const Member& m : surface_.members())
     if (surface_.is_trusting() && m.method != nullptr && !all.called.contains(m.method))

@@ -56,7 +56,6 @@ class Search {
   bool has_new_constants(Run& run);
   void go_on(const Run& run, Move move);
   void note_throw(const Run& run, const Move& move);
-  bool is_of_same_file(const Run& run, Location object);
   /// Returns whether the caller can keep the object and use it.
   bool hand_out(const Run& run, const Move& move, Location object);
   /// Adds the state with these roots, and those in which the caller also keeps a handle that they do not reach.

@@ -255,6 +255,14 @@ bool Surface::is_built_inside(const std::string& name) const {
          !is_plain_exception(name);
 }
 
+bool Surface::is_beside(const std::string& name) const {
+  if (!is_trusting() || name.empty() || is_of_the_runtime(name)) return false;
+  const ClassFile* c = api_.find(name);
+  return c != nullptr && c->source_file &&
+         c->source_file == api_.find(request_.owner)->source_file &&
+         !api_.hierarchy().is_below(name, std::string(classfile::kThrowable));
+}
+
 bool Surface::is_plain_exception(const std::string& name) const {
   if (!inside_.contains(name) ||
       !api_.hierarchy().is_below(name, std::string(classfile::kThrowable)))

@@ -69,6 +69,8 @@ class Surface {
   [[nodiscard]] bool is_built_inside(const std::string& name) const;
   /// The class is an exception inside whose code uses nothing else of the structure.
   [[nodiscard]] bool is_plain_exception(const std::string& name) const;
+  /// With --inputs built: the class is in the same source file, and is no exception.
+  [[nodiscard]] bool is_beside(const std::string& name) const;
   /// A caller can do nothing with an object of this exact class.
   [[nodiscard]] bool is_inert(const std::string& name) const;
   [[nodiscard]] bool has_writable_fields(const std::string& name) const;

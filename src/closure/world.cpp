@@ -47,6 +47,7 @@ const ClassFacts& World::facts(ClassId of) {
         {.name = name,
          .is_array = role == Role::array,
          .is_inside = is_inside,
+         .is_beside = role != Role::array && role != Role::lambda && surface_.is_beside(name),
          .is_jdks = !is_inside &&
                     (name.empty() || role == Role::array || classfile::is_of_the_runtime(name)),
          .is_value = is_plain_value(name),

@@ -29,6 +29,7 @@ inline constexpr Location kStatics = Location::input(0);
 struct ClassFacts {
   std::string name{};  // internal; empty for a generated class
   bool is_array = false, is_inside = false;
+  bool is_beside = false;   // see Surface::is_beside
   bool is_jdks = false;     // or generated, or an array
   bool is_value = false;    // a string or a box
   bool is_builder = false;  // of strings

@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include <heapsum/analysis/data_flow.hpp>
 #include <heapsum/base/budget.hpp>
 #include <heapsum/drivers/call_drivers.hpp>
 #include <heapsum/drivers/drivers.hpp>
@@ -107,6 +108,12 @@ enum class Aim : std::uint8_t {
   any_failure  // of public calls, under the trusted facts of --inputs built
 };
 
+/// What the labels say of a failure.
+struct Blame {
+  report::Label label{};
+  analysis::Parameters sources{};  // of the outermost call; the failing operand comes from them
+};
+
 struct Request {
   std::string owner{};  // an internal name
   std::set<const classfile::Method*>
@@ -118,7 +125,7 @@ struct Request {
   Budget budget{};
   /// The class is not the JDK's, and not the user's either.
   std::function<bool(const std::string&)> is_library{};
-  std::function<report::Label(const report::Cause&)> label{};
+  std::function<Blame(const report::Cause&)> blame{};
   /// Looks for values with which the driver fails at the site.
   std::function<Replayed(const drivers::Driver&, const Site&, const drivers::Callable& last)>
       replay{};

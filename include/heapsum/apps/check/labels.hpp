@@ -8,6 +8,7 @@
 #include <set>
 #include <string>
 
+#include <heapsum/analysis/data_flow.hpp>
 #include <heapsum/classfile/class_path.hpp>
 #include <heapsum/programs/project.hpp>
 #include <heapsum/report/check.hpp>
@@ -34,6 +35,8 @@ class Labeller {
   void label(report::Defect& defect) const;
   /// Returns the field whose value made the operation fail, as "p/C.next"; empty unless there is just one.
   [[nodiscard]] std::string field_behind(const report::Cause& cause) const;
+  /// Returns the parameters of the outermost call that the failing operand may come from.
+  [[nodiscard]] analysis::Parameters parameters_behind(const report::Cause& cause) const;
   [[nodiscard]] bool has_source(const report::Cause::Frame& frame) const;
   /// An annotation or comment silences the line of the defect, or of a call that leads there.
   [[nodiscard]] bool is_suppressed(const report::Cause& cause) const;

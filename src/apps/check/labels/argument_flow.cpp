@@ -2,12 +2,14 @@
 #include "argument_flow.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 #include <fmt/format.h>
 
 #include <heapsum/analysis/calls.hpp>
 #include <heapsum/analysis/data_flow.hpp>
+#include <heapsum/analysis/flow.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/programs/api.hpp>
 
@@ -148,7 +150,7 @@ class LineFlow {
       classfile::Hierarchy hierarchy(classes, analysis::no_built_in);
       const auto callee = analysis::direct_target(hierarchy, called(*at_.file, i));
       return callee &&
-             (callee->method->descriptor.ends_with(")Z") ||
+             ((callee->method->descriptor.ends_with(")Z") && guards(i, parameter)) ||
               std::ranges::count(callee->method->code->instructions, Opcode::athrow,
                                  &Instruction::opcode) > 0) &&
              LineFlow({callee->owner->file, callee->method, 0, {}})
@@ -157,6 +159,32 @@ class LineFlow {
   }
 
  private:
+  /// A test that has an access at the parameter behind both of its outcomes only selects one of them.
+  [[nodiscard]] bool guards(const Instruction& test, std::size_t parameter) const {
+    const std::size_t branch = code_.index_of(test.pc) + 1;
+    if (!is_within(code_.instructions[branch].opcode, Opcode::ifeq, Opcode::ifne)) return true;
+    const analysis::Flow control(*at_.file, *at_.method);
+    const auto leads_to_access = [&](std::size_t from) {
+      std::set<std::size_t> seen{branch};
+      for (std::vector<std::size_t> waiting{from}; !waiting.empty();) {
+        const std::size_t at = waiting.back();
+        waiting.pop_back();
+        if (!seen.insert(at).second) continue;
+        if (is_access_at(code_.instructions[at], parameter)) return true;
+        std::ranges::copy(control.successors(at), std::back_inserter(waiting));
+      }
+      return false;
+    };
+    return !std::ranges::all_of(control.successors(branch), leads_to_access);
+  }
+
+  [[nodiscard]] bool is_access_at(const Instruction& i, std::size_t parameter) const {
+    const auto is_it = [&](const ValueOrigin& o) { return o.parameter == parameter; };
+    if (!classfile::is_call(i.opcode))
+      return std::ranges::any_of(operands_of(i, "ArrayIndexOutOfBoundsException"), is_it);
+    return is_active_call(i) && std::ranges::any_of(flow_.arguments(i), is_it);
+  }
+
   [[nodiscard]] bool may_be_check(const Instruction& call) const {
     const classfile::MethodRef& callee = called(*at_.file, call);
     return !is_active_call(call) && callee.name != at_.method->name &&
@@ -214,6 +242,7 @@ bool may_hold_ints(const classfile::FieldType& type) {
 void add_parameters(classfile::ClassPath& classes, const classfile::Method& entry,
                     const ValueOrigin& value, ArgumentFlow& flow) {
   using enum ArgumentFlow::Kind;
+  flow.parameters |= value.from;
   for (std::size_t n = 0; n < value.from.size(); ++n) {
     if (!value.from[n]) continue;
     flow.is_int_element |= value.element_of[n] && may_hold_ints(entry.type->parameters[n]);

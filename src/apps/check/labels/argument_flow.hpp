@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include <heapsum/analysis/data_flow.hpp>
 #include <heapsum/classfile/class_path.hpp>
 
 namespace heapsum::check {
@@ -25,6 +26,7 @@ struct ArgumentFlow {
   enum class Kind : std::uint8_t { none, computed, direct };
 
   Kind from_number = Kind::none, from_object = Kind::none;
+  analysis::Parameters parameters{};  // that the operands come from
   bool is_checked =
       false;  // the code compares the number, or passes it to a method that does and may throw
   /// The operand is computed from numeric arguments as a position is, and no method on the stack takes charge of its range:

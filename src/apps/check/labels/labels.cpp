@@ -412,6 +412,11 @@ std::string Labeller::field_behind(const Cause& cause) const {
   return Rules(*code_, cause).flow().field;
 }
 
+analysis::Parameters Labeller::parameters_behind(const Cause& cause) const {
+  if (cause.stack.empty() || !cause.stack.back().is_users) return analysis::Parameters().set();
+  return Rules(*code_, cause).flow().parameters;
+}
+
 bool Labeller::has_source(const Cause::Frame& frame) const {
   return code_->outline(frame.owner) != nullptr;
 }

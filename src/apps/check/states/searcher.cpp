@@ -38,7 +38,9 @@ std::string StateSearcher::structure_of(const std::string& owner) {
 closure::Evidence StateSearcher::search(closure::Request request, task::Deadline end) {
   request.budget = attempt_.how.budget.until(end);
   request.is_library = attempt_.is_library;
-  request.label = std::bind_front(&StateSearcher::label, this);
+  request.blame = [this](const report::Cause& cause) {
+    return closure::Blame{label(cause), labeller_.parameters_behind(cause)};
+  };
   request.replay = std::bind_front(&StateSearcher::replayed, this);
   const cage::Scratch folder = cage::temporary_folder();
   return closure::close(api_, drivers::Drivers(api_, project_.place(), {}, folder.path()), request);
