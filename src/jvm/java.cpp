@@ -20,7 +20,9 @@ const std::vector<std::string>& small_and_quiet() {
       "-XX:CompressedClassSpaceSize=128m", "-XX:ReservedCodeCacheSize=64m",
       "-XX:MaxDirectMemorySize=64m", "-Xmx1g",
       // Most runs take a second, and the JIT compiler would spend a third of it on methods that are nearly done.
-      "-XX:CompileThresholdScaling=5"};
+      "-XX:CompileThresholdScaling=5",
+      // Moving the JDK's class archive to a random address takes a tenth of a JVM's start.
+      "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"};
   return options;
 }
 

@@ -66,6 +66,7 @@ struct FinalQueries {
   Meter& meter;
 
   [[nodiscard]] std::vector<bool> possible(const std::vector<Term>& conditions) const {
+    if (!evaluator.has_quantifiers()) return solver.possible(conditions, {});
     return solver.possible(conditions,
                            [&](const Houdini::Model& model) { return evaluator.instances(model); });
   }

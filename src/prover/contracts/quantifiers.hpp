@@ -41,6 +41,7 @@ class Quantifiers {
 
   /// Returns new facts about the path of a model. There are only finitely many.
   std::vector<Term> instances(const Houdini::Model& is_true);
+  [[nodiscard]] bool empty() const { return all_.empty(); }
 
  private:
   struct Index {

@@ -69,6 +69,7 @@ class Evaluator {
   [[nodiscard]] bool has_abstract_models() const { return static_cast<bool>(library_); }
   /// Returns more facts about the quantifiers that the model passes.
   std::vector<Term> instances(const Houdini::Model& model) { return quantifiers_.instances(model); }
+  [[nodiscard]] bool has_quantifiers() const { return !quantifiers_.empty(); }
   /// If so, the result is void.
   [[nodiscard]] bool ran_initialiser_too_early() const { return watch_.is_contradicted(); }
 

@@ -26,6 +26,13 @@ class Houdini::Queries {
   /// The result is empty if `on_drop` stops the search.
   std::vector<bool> possible(const std::vector<Term>& conditions, const std::vector<Term>& guesses,
                              const OnDrop& on_drop, const Refine& refine = {}) {
+    // Many methods need no solver, whose context takes longer to make than they take to evaluate.
+    if (guesses.empty() && !refine && t_.facts_of(kTrue).empty() &&
+        std::ranges::all_of(conditions, [](Term c) { return c == kTrue || c == kFalse; })) {
+      std::vector<bool> found(conditions.size());
+      for (std::size_t i = 0; i < conditions.size(); ++i) found[i] = conditions[i] == kTrue;
+      return found;
+    }
     try {
       return search(conditions, guesses, on_drop, refine);
     } catch (const z3::exception& e) {
@@ -47,20 +54,20 @@ class Houdini::Queries {
 
   std::vector<bool> search(const std::vector<Term>& conditions, const std::vector<Term>& guesses,
                            const OnDrop& on_drop, const Refine& refine) {
-    z3::solver solver = heapsum::solver::Z3Solvers::incremental(z3_);
+    z3::solver solver = heapsum::solver::Z3Solvers::incremental(context());
     solver.set("smt.arith.solver", kSimplex);
     // By default Z3 stays near its last model, and each new one would satisfy only one or two more conditions.
     solver.set("smt.phase_selection", kTrueFirst);
     loaded_ = {kNoTerm};
     add_facts(conditions, solver);
-    z3::expr_vector names(z3_);
+    z3::expr_vector names(context());
     for (const Term condition : conditions) {
       names.push_back(fresh_literal());
       solver.add(names.back() == translated(condition));
     }
     std::vector<bool> found(conditions.size());
     while (true) {
-      z3::expr_vector left(z3_), assumed = unbroken(guesses, found);
+      z3::expr_vector left(context()), assumed = unbroken(guesses, found);
       for (std::size_t i = 0; i < conditions.size(); ++i) {
         if (!found[i] && conditions[i] != kFalse) left.push_back(names[static_cast<int>(i)]);
       }
@@ -93,7 +100,7 @@ class Houdini::Queries {
   }
 
   z3::expr_vector unbroken(const std::vector<Term>& guesses, const std::vector<bool>& is_broken) {
-    z3::expr_vector all(z3_);
+    z3::expr_vector all(context());
     for (std::size_t i = 0; i < guesses.size(); ++i)
       if (!is_broken[i]) all.push_back(translated(guesses[i]));
     return all;
@@ -142,8 +149,9 @@ class Houdini::Queries {
     if (sort.is_nonzero && sort.range.low <= 0) solver.add(e != 0);
   }
 
-  z3::expr fresh_literal() { return z3_.bool_const(fmt::format("c{}", ++literals_).c_str()); }
-  z3::expr numeral(Wide n) { return z3_.int_val(fmt::format("{}", n).c_str()); }
+  z3::context& context() { return context_ ? **context_ : *context_.emplace(); }
+  z3::expr fresh_literal() { return context().bool_const(fmt::format("c{}", ++literals_).c_str()); }
+  z3::expr numeral(Wide n) { return context().int_val(fmt::format("{}", n).c_str()); }
 
   z3::expr translated(Term root) {
     for (std::vector<Term> waiting{root}; !waiting.empty();) {
@@ -153,7 +161,7 @@ class Houdini::Queries {
         continue;
       }
       const Node node = t_[term];
-      z3::expr_vector operands(z3_);
+      z3::expr_vector operands(context());
       for (const Term operand : node.operands) {
         if (operand == kNoTerm) continue;
         if (const auto at = translations_.find(operand); at != translations_.end())
@@ -168,7 +176,7 @@ class Houdini::Queries {
 
   z3::expr built(const Node& node, const z3::expr_vector& of) {
     switch (node.op) {
-      case Op::truth: return z3_.bool_val(node.constant == 1);
+      case Op::truth: return context().bool_val(node.constant == 1);
       case Op::number:
       case Op::object: return numeral(node.constant);
       case Op::negation: return !of[0];
@@ -181,16 +189,15 @@ class Houdini::Queries {
       case Op::floor: return of[0] / numeral(node.constant);
       case Op::apply: break;
     }
-    z3::sort_vector domain(z3_);
+    z3::sort_vector domain(context());
     for (const z3::expr& argument : of) domain.push_back(argument.get_sort());
-    return z3_.function(z3_.int_symbol(static_cast<int>(node.constant)), domain,
-                        node.sort.is_bool ? z3_.bool_sort() : z3_.int_sort())(of);
+    return context().function(context().int_symbol(static_cast<int>(node.constant)), domain,
+                              node.sort.is_bool ? context().bool_sort() : context().int_sort())(of);
   }
 
   const Terms& t_;
   Meter& meter_;
-  solver::Context context_;
-  z3::context& z3_ = *context_;
+  std::optional<solver::Context> context_;
   std::unordered_map<Term, z3::expr> translations_;
   std::unordered_map<Term, bool> settled_{{kTrue, true}};
   std::unordered_set<Term> loaded_;  // the current solver has their facts

@@ -43,6 +43,8 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
     return;
   reporter.doing("induction on " + table.search().value().row.entry);
   searched.shown = beyond.shown;
+  // No proof makes up for missing inputs, so it could only shorten the list of reasons.
+  if (open.gaps.contains(missing_input)) effort = Effort::brief;
   if (!searched.has_unexplored && open.gaps.contains(arrays) &&
       open.gaps.size() == 1 + open.gaps.count(limit)) {
     task::Task rest = task;
