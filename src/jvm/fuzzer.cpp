@@ -33,10 +33,10 @@ std::string value_lines(const Draws& draws) {
   return lines;
 }
 
-/// A small heap is soon exhausted. A driver runs too seldom for reflection to generate a class for it. Real identity hash codes
-/// depend on what the JVM did before.
+/// A small heap is soon exhausted. The probes and the generator run often, so they are compiled earlier than a replay's code. Real
+/// identity hash codes depend on what the JVM did before.
 std::vector<std::string> fuzzer_options(Fuzzer::Surroundings surroundings) {
-  std::vector<std::string> all{"-Xmx192m", "-Dsun.reflect.inflationThreshold=2000"};
+  std::vector<std::string> all{"-Xmx192m", "-XX:CompileThresholdScaling=2"};
   if (surroundings == Fuzzer::Surroundings::fixed)
     all.insert(all.end(), {"-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"});
   else

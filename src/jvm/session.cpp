@@ -185,6 +185,8 @@ Result<std::unique_ptr<Process>, std::string> HelperSession::launch(const Helper
   // With reserved pages, the JVM searches every frame at a stack overflow.
   java.words.insert(java.words.end(), {"-XX:StackReservedPages=0", "-esa",
                                        "-XX:-OmitStackTraceInFastThrow", "-cp", "../helper"});
+  // A call runs too seldom for reflection to generate a class for it.
+  java.words.emplace_back("-Dsun.reflect.inflationThreshold=2000");
   java.words.insert(java.words.end(), main_.begin(), main_.end());
   auto started = cage::Companion::start(java, process->path("errors"));
   if (!started) return Failure{"java cannot be started: " + started.error()};

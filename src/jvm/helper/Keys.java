@@ -18,10 +18,14 @@ final class Keys {
     this.isStub = isStub;
   }
 
+  static boolean hasKeys(Object o) {
+    return (o instanceof HashMap || o instanceof TreeMap || o instanceof HashSet || o instanceof PriorityQueue)
+        && o.getClass().getClassLoader() == null;
+  }
+
   /** Where the code of a key fails, the key stays: that may be because of a field that the call never reads. */
   @SuppressWarnings("unchecked")
   void place(Object o) {
-    if (o == null || o.getClass().getClassLoader() != null) return;
     try {
       if (o instanceof HashMap || (o instanceof TreeMap<?, ?> tree && !isStub.test(tree.comparator()))) inMap((Map<Object, Object>) o);
       else if (o instanceof HashSet) markPresent(Reflection.get(o, HashSet.class, "map"));
@@ -33,7 +37,7 @@ final class Keys {
 
   /** The call fails where adding a key would have. */
   boolean failsAlike(Throwable thrown) {
-    boolean alike = failures.stream().anyMatch(f -> f.getClass() == thrown.getClass() && top(f).equals(top(thrown)));
+    boolean alike = !failures.isEmpty() && failures.stream().anyMatch(f -> f.getClass() == thrown.getClass() && top(f).equals(top(thrown)));
     haveMoved |= alike;
     return alike;
   }

@@ -8,12 +8,14 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.security.CodeSigner;
 import java.security.CodeSource;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -21,7 +23,22 @@ import java.util.jar.Manifest;
 /** Defines rewritten classes as `java` defines the originals: with a code source, and in a package that has the manifest's data. */
 abstract class ProgramLoader extends URLClassLoader {
   private static final Map<File, Jar> JARS = new HashMap<>();
+  private static final Map<String, Original> ORIGINALS = new ConcurrentHashMap<>();  // by class path and name
+  private static final int MOST_ORIGINALS = 500;
   private static volatile ProgramLoader current;
+
+  private final String pathText;
+
+  /** A class file as the class path has it. */
+  static final class Original {
+    final URL file;
+    final byte[] code;
+
+    Original(URL file, byte[] code) {
+      this.file = file;
+      this.code = code;
+    }
+  }
 
   /** The system class loader. It has the resources of the program that runs now. */
   public static final class Resources extends ClassLoader {
@@ -62,9 +79,26 @@ abstract class ProgramLoader extends URLClassLoader {
 
   ProgramLoader(String name, URL[] path) {
     super(name, path, ClassLoader.getPlatformClassLoader());
+    pathText = Arrays.toString(path);
     setDefaultAssertionStatus(true);
     WorkFolder.empty();
     current = this;
+  }
+
+  /** The files of a class path do not change while a JVM uses it, and finding one takes longer than most calls. */
+  final Original originalOf(String name) throws ClassNotFoundException {
+    String key = pathText + name;
+    Original known = ORIGINALS.get(key);
+    if (known != null) return known;
+    if (ORIGINALS.size() > MOST_ORIGINALS) ORIGINALS.clear();
+    URL file = fileOf(name);
+    try (InputStream in = file.openStream()) {
+      known = new Original(file, in.readAllBytes());
+    } catch (IOException e) {
+      throw new ClassNotFoundException(name, e);
+    }
+    ORIGINALS.put(key, known);
+    return known;
   }
 
   final URL fileOf(String name) throws ClassNotFoundException {

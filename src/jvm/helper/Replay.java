@@ -2,7 +2,6 @@ import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
@@ -11,6 +10,7 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.net.URL;
@@ -72,13 +72,8 @@ final class Replay {
       if (name.equals(Branches.class.getName())) return Branches.class;
       byte[] code = stubs.get(name.replace('.', '/'));
       if (code != null) return define(name, code, null);
-      URL file = fileOf(name);
-      try (InputStream in = file.openStream()) {
-        code = Lines.marked(Branches.marked(name, in.readAllBytes()), unknown.in(name.replace('.', '/')));
-      } catch (IOException e) {
-        throw new ClassNotFoundException(name, e);
-      }
-      return define(name, code, file);
+      Original original = originalOf(name);
+      return define(name, Lines.marked(Branches.marked(name, original.code), unknown.in(name.replace('.', '/'))), original.file);
     }
   }
 
@@ -210,8 +205,12 @@ final class Replay {
 
   /** Hashing a key that contains its own table overflows the stack, which would take long with a deep one. */
   private void placeKeys() throws Throwable {
+    List<Object> all = new ArrayList<>();
+    for (Made m : made.values())
+      if (Keys.hasKeys(m.object)) all.add(m.object);
+    if (all.isEmpty()) return;
     Throwable[] failure = new Throwable[1];
-    Thread thread = new Thread(null, () -> made.values().forEach(m -> keys.place(m.object)), "keys", SHALLOW_STACK);
+    Thread thread = new Thread(null, () -> all.forEach(keys::place), "keys", SHALLOW_STACK);
     thread.setUncaughtExceptionHandler((unused, thrown) -> failure[0] = thrown);
     thread.start();
     thread.join();
@@ -391,13 +390,26 @@ final class Replay {
     Object receiver = call[4].equals("static") ? null : value("#0", Object.class);
     if (!call[4].equals("static") && receiver == null) throw new IllegalStateException("no receiver");
     try {
-      result = Reflection.call(receiver, method.getDeclaringClass(), call[2], types, values);
+      result = invoke(method, receiver, values);
     } catch (Throwable thrown) {
       exception = thrown;
     }
     if (Unknown.Answers.failure != null) exception = Unknown.Answers.failure;
     if (exception == null) return "returned";
     return keys.failsAlike(exception) ? "cannot add a key whose own code fails" : threw(exception);
+  }
+
+  /** A method handle reaches private code of the JDK too, but each new signature makes the JVM generate classes. */
+  private static Object invoke(Executable target, Object receiver, Object[] values) throws Throwable {
+    Class<?> owner = target.getDeclaringClass();
+    if (owner.getModule().isNamed() || isEnum(owner))
+      return Reflection.call(receiver, owner, target instanceof Method ? target.getName() : "<init>", target.getParameterTypes(), values);
+    target.setAccessible(true);
+    try {
+      return target instanceof Method method ? method.invoke(receiver, values) : ((Constructor<?>) target).newInstance(values);
+    } catch (InvocationTargetException thrown) {
+      throw thrown.getCause();
+    }
   }
 
   private static String threw(Throwable thrown) {
@@ -411,6 +423,7 @@ final class Replay {
 
   /** The helper's frames are not reported: a file of the program may have the same name as one of ours. */
   private static boolean isOfHelper(StackTraceElement frame) {
-    return "app".equals(frame.getClassLoaderName()) && frame.getModuleName() == null;
+    return ("app".equals(frame.getClassLoaderName()) && frame.getModuleName() == null)
+        || frame.getClassName().startsWith("jdk.internal.reflect.");
   }
 }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/programs/proof_gaps.hpp>
 #include <heapsum/prover/targets.hpp>
 
 #include "obligations.hpp"
@@ -36,6 +37,13 @@ bool has_unknown_of_jdk(const programs::Target& searched, const programs::Wanted
                     lower::names_method(pattern, u.owner, u.method);
            });
   });
+}
+
+/// Returns a kind of input that the search lacks with any amount of code. A proof would be of no use then, and so would its lowering.
+std::optional<std::string> lasting_gap(const programs::Target& searched) {
+  for (std::string& gap : programs::gaps_beside_stubs(searched))
+    if (std::ranges::count(searched.java.value().assumed, gap) > 0) return std::move(gap);
+  return {};
 }
 
 /// One instruction that may throw one class is one entry.
@@ -102,6 +110,11 @@ const Proofs::Found& Proofs::of(std::size_t at, const task::Rung& rung, Effort e
       has_unknown_of_jdk(*searched.value(), targets_.list().project->wanted()) ||
       rung.how.mode.policy == semantics::PolicyName::concrete)
     return kept;
+  if (const auto gap = lasting_gap(*searched.value())) {
+    kept.evidence = evidence_by_models({{gap}}, ProofLimit::none);
+    is_final = true;
+    return kept;
+  }
   const ProofWork work = work_of_proof(rung, effort);
   const prover::TargetProof found = prover::prove(targets_.list(), at, work.limits());
   kept.is_late = found.proof.why_not == prover::kBudgetIsOver;
