@@ -80,6 +80,8 @@ void Fuzzer::reset(const std::string& class_path, const std::string& measured) {
   is_reset_ = true;
 }
 
+void Fuzzer::start_ahead() { session_->start_ahead(); }
+
 Fuzzed Fuzzer::search(const DriverClasses& driver, const Campaign& campaign,
                       const cage::Patience& patience) {
   std::string lines = fmt::format("spare {}\nsamples {}\n", campaign.spare, campaign.samples);

@@ -48,6 +48,13 @@ void Machine::warm_up() {
   session_->prepare();
 }
 
+void Machine::start_ahead() {
+  const std::lock_guard lock(session_->one_at_a_time);
+  session_->shared_folder();
+  session_->use(class_path_);
+  session_->start_ahead();
+}
+
 Ending Machine::run(const java::Scenario& scenario, const lower::JavaNames& names,
                     std::chrono::milliseconds at_most, const cage::Patience& patience) {
   const auto lines = call_lines(scenario, names);

@@ -51,6 +51,7 @@ struct Process {
   std::map<std::string, std::string> readable{};  // parts of class paths, and where it finds them
   std::optional<std::string> shared{};
   std::unique_ptr<cage::Companion> java{};
+  bool is_ready = false;  // it has said so
 
   [[nodiscard]] std::string path(std::string_view name) const {
     return fmt::format("{}/{}", scratch.path(), name);
@@ -107,12 +108,24 @@ void HelperSession::prepare() {
   });
 }
 
+void HelperSession::start_ahead() {
+  constexpr std::chrono::milliseconds kForCache{50};
+  prepare();
+  if (process_ || !helper_.valid() || helper_.wait_for(kForCache) != std::future_status::ready)
+    return;
+  // The first request tries again, and reports a failure.
+  if (!helper_.get()) return;
+  if (auto launched = launch(helper_.get().value())) process_ = std::move(launched).value();
+}
+
 Result<HelperSession::Reply, Ending> HelperSession::ask(const std::string& call,
                                                         std::chrono::milliseconds at_most,
                                                         const cage::Patience& patience) {
   if (process_ && !process_->admit(parts_)) process_.reset();
   if (!process_)
     if (auto failure = start(patience)) return Failure{*std::move(failure)};
+  if (!process_->is_ready)
+    if (auto failure = wait_until_ready(patience)) return Failure{*std::move(failure)};
   std::string lines;
   for (const std::string& part : parts_) lines += path_line(process_->readable.at(part));
   const std::string number = unforeseeable();
@@ -141,7 +154,7 @@ std::optional<Ending> HelperSession::obstacle() const {
   return {};
 }
 
-/// Starts a JVM and waits until it is ready. Returns the failure, if there is one.
+/// Returns the failure, if there is one.
 std::optional<Ending> HelperSession::start(const cage::Patience& patience) {
   if (auto failure = obstacle()) return failure;
   prepare();
@@ -153,7 +166,12 @@ std::optional<Ending> HelperSession::start(const cage::Patience& patience) {
   auto launched = launch(helper_.get().value());
   if (!launched) return absent(launched.error());
   process_ = std::move(launched).value();
-  if (process_->java->ask("", "0", patience.within(kStart))) return {};
+  return {};
+}
+
+std::optional<Ending> HelperSession::wait_until_ready(const cage::Patience& patience) {
+  process_->is_ready = process_->java->ask("", "0", patience.within(kStart)).has_value();
+  if (process_->is_ready) return {};
   Ending end = unanswered(patience);
   std::ifstream errors(process_->path("errors"));
   std::string line;

@@ -36,6 +36,8 @@ class HelperSession {
   const std::string& shared_folder();
   /// Gets the helper in the background: with a cold cache that takes a run of javac.
   void prepare();
+  /// Starts a JVM for the class path in use, without waiting for it. Does nothing while the helper is being compiled.
+  void start_ahead();
   /// Starts a JVM unless one runs. The time and the number of the request are appended to its last line.
   Result<Reply, Ending> ask(const std::string& call, std::chrono::milliseconds at_most,
                             const cage::Patience& patience);
@@ -45,6 +47,7 @@ class HelperSession {
  private:
   [[nodiscard]] std::optional<Ending> obstacle() const;
   std::optional<Ending> start(const cage::Patience& patience);
+  std::optional<Ending> wait_until_ready(const cage::Patience& patience);
   [[nodiscard]] Result<std::unique_ptr<Process>, std::string> launch(const Helper& helper) const;
   Ending unanswered(const cage::Patience& patience);
 

@@ -142,6 +142,8 @@ class Fuzzer {
   /// Later runs load their classes anew, from this class path.
   /// The drivers of tests need the internal name of a class whose branches are measured.
   void reset(const std::string& class_path, const std::string& measured = {});
+  /// Starts the JVM for that class path, without waiting for it.
+  void start_ahead();
   /// Later runs iterate over Set.of and Map.of in this order (orders.hpp). Only varied surroundings may have another than 0.
   void use_order(int number) { order_ = number; }
   /// Runs the driver of a test on these values, as search() does on its own.

@@ -109,6 +109,8 @@ class Machine {
   std::string new_folder();
   /// Begins to prepare the machine, without waiting for it.
   void warm_up();
+  /// Also starts its JVM, for a caller that is sure to need it.
+  void start_ahead();
   /// One call at a time, whoever asks. The call itself may take `at_most`.
   Ending run(const java::Scenario& scenario, const lower::JavaNames& names,
              std::chrono::milliseconds at_most, const cage::Patience& patience);

@@ -48,7 +48,10 @@ class Checker {
         carried_(targets.size()) {}
 
   std::vector<CheckedMethod> all() && {
-    if (are_calls_an_opinion(settings_)) settings_.callers->sample(proved_at_once());
+    if (are_calls_an_opinion(settings_)) {
+      settings_.callers->start_ahead();
+      settings_.callers->sample(proved_at_once());
+    }
     task::TaskNumbers open = task::all_tasks(targets_.size());
     for (const std::size_t at : open)
       attempts_.interim().add_reached(at, failures_by_calls(targets_, at, settings_));

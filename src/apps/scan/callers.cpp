@@ -29,6 +29,18 @@ class BriefScans final : public check::Callers {
     settings_.jvms = std::make_shared<Jvms>(list.project->place().home, settings_.trust);
   }
 
+  void start_ahead() override {
+    Jvms& jvms = *settings_.jvms;
+    if (is_sampled_ || settings_.trust != jvm::Trust::caged || list_.java->is_symbolic_main())
+      return;
+    const programs::JavaPlace& place = list_.project->place();
+    jvms.idle.push_back(std::make_unique<jvm::Fuzzer>(place.home, settings_.trust));
+    jvms.idle.back()->reset(place.class_path);
+    jvms.idle.back()->start_ahead();
+    jvms.of_replays.use(place.class_path);
+    jvms.of_replays.start_ahead();
+  }
+
   void sample(const std::set<programs::Entry>& proved) override {
     if (std::exchange(is_sampled_, true) || settings_.trust != jvm::Trust::caged) return;
     std::set<programs::Entry> all;

@@ -16,7 +16,7 @@
 
 namespace heapsum::scan {
 
-/// Each starts with its first request.
+/// Each starts with its first request, unless it was started ahead.
 struct Jvms {
   Jvms(const std::string& home, jvm::Trust trust) : of_replays(home, "", trust) {}
 

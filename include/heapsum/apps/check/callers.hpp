@@ -25,6 +25,8 @@ class Callers {
  public:
   virtual ~Callers() = default;
 
+  /// Starts the JVMs that `sample` and the replays will need, so that they get ready beside other work.
+  virtual void start_ahead() = 0;
   /// Runs seeded calls of all methods in the sandbox, unless it has done so. The calls of a method that is `proved` safe only test
   /// that proof, and end once they have taken all its branches.
   virtual void sample(const std::set<programs::Entry>& proved) = 0;
