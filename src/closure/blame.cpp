@@ -3,6 +3,8 @@
 
 #include <span>
 
+#include <heapsum/classfile/bytecode.hpp>
+
 #include "numbers.hpp"
 
 namespace heapsum::closure {
@@ -15,6 +17,17 @@ bool may_be_wild(World& world, const Run& run, NumberTerm n) {
   guard::Terms& terms = world.terms();
   return world.may_hold(run.config.path, terms.less(n, literal_like(n, 0))) ||
          world.may_hold(run.config.path, terms.less(literal_like(n, kHuge), n));
+}
+
+/// The method branches, or leaves the failing call to another method of the program, which may.
+bool has_own_test(const Move& call, const report::Cause& cause) {
+  const auto is_own = [](const report::Cause::Frame& f) {
+    return !classfile::is_of_the_runtime(f.owner);
+  };
+  const auto is_branch = [](const classfile::Instruction& i) { return !targets(i).empty(); };
+  const auto& code = call.member->method->code;
+  return std::ranges::count_if(cause.stack, is_own) > 1 ||
+         (code && std::ranges::any_of(code->instructions, is_branch));
 }
 
 }  // namespace
@@ -30,12 +43,6 @@ bool has_blameless_arguments(World& world, const Run& run, const Move& call,
   if (cause.thrown == "java/lang/ClassCastException")
     return std::ranges::none_of(call.member->method->type->parameters,
                                 &classfile::FieldType::is_reference);
-  const auto is_made = [](From from) { return from.kind == From::Kind::made; };
-  if ((!cause.thrown.ends_with("IndexOutOfBoundsException") &&
-       cause.thrown != "java/lang/NegativeArraySizeException") ||
-      std::ranges::any_of(call.operands, is_made))
-    return false;
-  // If the path has checked no number, documentation may excuse an index that the arguments have no part in.
   bool has_checked_one = false;
   for (const auto& [operand, number] : run.integers) {
     if (!may_be_wild(world, run, number))
@@ -43,7 +50,8 @@ bool has_blameless_arguments(World& world, const Run& run, const Move& call,
     else if (operand - first >= sources.size() || sources[operand - first])
       return false;
   }
-  return has_checked_one;
+  // Code that tests nothing may leave its refusals to the JDK, and documentation may excuse an overrun.
+  return has_checked_one || (cause.is_by_throw && has_own_test(call, cause));
 }
 
 }  // namespace heapsum::closure

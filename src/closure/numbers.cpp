@@ -135,6 +135,18 @@ void assume_order(World& world, Run& run, const std::vector<NumberTerm>& numbers
     }
 }
 
+bool depends_on_counter(const guard::Terms& terms, const Run& run, NumberTerm n) {
+  if (n.is_literal()) return false;
+  std::unordered_set<guard::NodeRef, guard::NodeHash> seen;
+  std::vector<guard::NodeRef> stack;
+  guard::post_order(
+      terms, {true, n.node()}, stack, [&](guard::NodeRef at) { return seen.contains(at); },
+      [&](guard::NodeRef at) { seen.insert(at); });
+  return std::ranges::any_of(run.counters, [&](NumberTerm counter) {
+    return !counter.is_literal() && seen.contains({true, counter.node()});
+  });
+}
+
 bool is_count(const guard::Terms& terms, const Run& run, NumberTerm n) {
   const auto is_within = [](NumberTerm t, std::int64_t most) {
     return t.is_literal() && !t.is_float() && t.value() >= -most && t.value() <= most;

@@ -21,6 +21,8 @@ void assume(World& world, Run& run, Formula fact);
 void assume_order(World& world, Run& run, const std::vector<NumberTerm>& numbers,
                   const Relations& order);
 
+/// The term has a counter among its operands, at any depth.
+bool depends_on_counter(const guard::Terms& terms, const Run& run, NumberTerm n);
 /// The term is a small literal, or a few steps away from a counter.
 bool is_count(const guard::Terms& terms, const Run& run, NumberTerm n);
 

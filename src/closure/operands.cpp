@@ -99,8 +99,9 @@ Oddity Operands::oddity(const Member& member, const std::vector<From>& operands)
       return surface_.takes(member.callable.operands[n], held);
     };
     const bool is_element =
-        operands[n].nulls != 0 || (!is_container && !surface_.is_built_inside(type) &&
-                                   std::ranges::none_of(surface_.held(), fits));
+        operands[n].nulls != 0 ||
+        (!is_container && !surface_.is_built_inside(type) && !surface_.is_setting(type) &&
+         std::ranges::none_of(surface_.held(), fits));
     most =
         std::max(most, is_element && surface_.is_trusting() ? Oddity::null_element : Oddity::odd);
   }

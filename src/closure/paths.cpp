@@ -6,6 +6,8 @@
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/lower/origin.hpp>
 
+#include "numbers.hpp"
+
 namespace heapsum::closure {
 
 using semantics::OutcomeKind;
@@ -113,8 +115,11 @@ bool Paths::choose_length(Run& run, const Value& value) {
     has_array = n >= 0;
   }
   if (!has_array) return false;
-  has_cut_lengths_ |=
+  const bool is_cut =
       world_.may_hold(run.config.path, terms.less(NumberTerm::literal(kChosenLength), *length));
+  // No caller has chosen such a length, so the machine cuts it, which is an obstacle.
+  if (is_cut && depends_on_counter(terms, run, *length)) return false;
+  has_cut_lengths_ |= is_cut;
   if (has_cut_lengths_) coverage_.bound_all_calls();
   forks_ = std::move(sides);
   run.config.ends({.kind = OutcomeKind::infeasible});

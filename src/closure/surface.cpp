@@ -76,8 +76,9 @@ std::string Member::shown() const {
 
 Surface::Surface(programs::Api& api, const Request& request, const std::set<std::string>& held)
     : api_(api), request_(request), held_(held) {
-  if (is_trusting() && !nodes_of(api, request.owner).contains(request.owner))
-    nodes_ = nodes_of(api, request.owner);
+  if (is_trusting()) nodes_ = nodes_of(api, request.owner);
+  is_own_node_ = is_node(request.owner);
+  if (is_own_node_) nodes_.clear();
   for (const std::string& name : held) add_inside(name);
   calls_ = std::make_unique<analysis::CallGraph>(api.hierarchy(),
                                                  std::vector(inside_.begin(), inside_.end()));
@@ -253,6 +254,16 @@ bool Surface::is_built_inside(const std::string& name) const {
   if (is_node(name)) return true;
   return inside_.contains(name) && !api_.find(name)->flags.is_abstract() &&
          !is_plain_exception(name);
+}
+
+bool Surface::is_setting(const std::string& name) const {
+  const auto has_field = [&](const std::string& owner) {
+    return std::ranges::any_of(api_.find(owner)->fields, [&](const classfile::Field& f) {
+      return !f.flags.is_static() && !f.type.is_array() && f.type.class_name == name;
+    });
+  };
+  return name != classfile::kObject && name != kElement && name != kComparator &&
+         has_field(request_.owner) && std::ranges::none_of(nodes_, has_field) && !is_own_node_;
 }
 
 bool Surface::is_beside(const std::string& name) const {

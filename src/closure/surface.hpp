@@ -69,6 +69,8 @@ class Surface {
   [[nodiscard]] bool is_built_inside(const std::string& name) const;
   /// The class is an exception inside whose code uses nothing else of the structure.
   [[nodiscard]] bool is_plain_exception(const std::string& name) const;
+  /// The structure keeps an object of this class in a field of its own and in no node, so it is no element.
+  [[nodiscard]] bool is_setting(const std::string& name) const;
   /// With --inputs built: the class is in the same source file, and is no exception.
   [[nodiscard]] bool is_beside(const std::string& name) const;
   /// A caller can do nothing with an object of this exact class.
@@ -112,6 +114,7 @@ class Surface {
   std::vector<Member> members_{};
   std::vector<Obstacle> obstacles_{};
   bool has_static_state_ = false;
+  bool is_own_node_ = false;  // the class links to itself, and callers construct it
 };
 
 /// Returns the class that a descriptor names; empty for a primitive type or an array.

@@ -35,6 +35,7 @@ class AtMostTwo : public Cdcl::Theory {
     return {};
   }
   void retract_to(std::size_t count) override { told_.resize(count); }
+  [[nodiscard]] bool has_heard(int literal) const { return std::ranges::count(told_, literal) > 0; }
 
  private:
   std::vector<int> told_;
@@ -79,6 +80,8 @@ TEST(CdclTheory, ItsObjectionsAreHeard) {
       const auto first_five = std::span(inputs).first(5);
       const auto holds = [&](int l) { return solver.holds(l); };
       RC_ASSERT(!expected || std::ranges::count_if(first_five, holds) <= 2);
+      for (const int v : first_five)
+        RC_ASSERT(!expected || theory.has_heard(solver.holds(v) ? v : -v));
       assumed.resize(assumed.size() / 2);
       for (int i = 0; i < 2; ++i) {
         const int v = *rc::gen::resize(rc::kNominalSize, rc::gen::inRange(1, kVariables + 1));
