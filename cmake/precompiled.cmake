@@ -14,7 +14,7 @@ set(on_machine bisim certify counting report programs drivers task java jvm apps
                apps_equiv apps_prob apps_scan closure api options cli)
 # What runs at each step is optimized for speed and is few files, each large. A limit on how much a file may grow by
 # inlining, made for files of usual length, would hold back what many files make together.
-# Most of a check of Java is in the last three.
+# The last three are the inner loops of a check of Java, and are not in the core build.
 set(each_step base guard solver semantics explore classfile lower prover)
 # The first room that reads a list of headers compiles it for the others, at the level they all have: what a header defines
 # keeps the level it was precompiled at.
