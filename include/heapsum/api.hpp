@@ -88,7 +88,7 @@ struct Path {
   std::vector<std::string> when{};  // conjuncts on the input; empty: every input
   std::string input{};              // JSON that `heapsum run --heap` reads; empty: not asked for
   bool is_certain = true;           // false: the solver did not answer a question about it
-  /// With deferred sets: the writes by number, such as "a.n := 1", and the meanings of short names (docs/formats.md).
+  /// With deferred sets: the writes by number, such as "a.n := 1", and the meanings of short names (docs/deferred-sets.md).
   std::map<std::uint32_t, std::string> writes{};
   std::map<std::string, std::string> definitions{};
 };
