@@ -225,7 +225,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
           "assume those that every constructor establishes and every method preserves"),
       into.what);
   add_output(check, flags.output);
-  if (!is_view) watch_extension(check, kKinds);
+  watch_extension(check, kKinds, is_view ? DefaultFormat::html : DefaultFormat::text);
   add_text(check, "--dot", into.pictures, "Draw each counterexample, as DIR/defect-1.dot and so on",
            "DIR");
   check.add_flag("--trace", into.show_trace, "Show the decisions of the path to each defect");

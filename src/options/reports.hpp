@@ -6,10 +6,12 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <string>
 #include <vector>
 
 #include "common.hpp"
+#include "extensions.hpp"
 
 namespace heapsum::options {
 
@@ -75,18 +77,13 @@ void add_report(CLI::App& command, const std::map<std::string, Kind>& kinds, Tak
       ->allow_extra_args(false);
 }
 
-/// Warns if the name after -o has the extension of a format that no option has chosen. The command must have --format and --report.
+/// Warns if the name after -o has the extension of a format that no option has chosen. The command must have --format.
 template <typename Kind>
-void watch_extension(CLI::App& command, const std::map<std::string, Kind>& kinds) {
-  command.get_option("--output")->each([&command, &kinds](const std::string& file) {
-    const std::string word = file.substr(std::min(file.rfind('.'), file.size() - 1) + 1);
-    const auto has_file = [](const std::string& report) {
-      return report.find('=') != std::string::npos;
-    };
-    if (word != "text" && kinds.contains(word) && command.count("--format") == 0 &&
-        std::ranges::all_of(command.get_option("--report")->results(), has_file))
-      warn("--output",
-           fmt::format("{} gets plain text; add --format {} for that format", file, word));
+void watch_extension(CLI::App& command, const std::map<std::string, Kind>& kinds,
+                     DefaultFormat usual = DefaultFormat::text) {
+  command.get_option("--output")->each([&command, &kinds, usual](const std::string& file) {
+    const auto words = std::views::keys(kinds);
+    check_extension(command, file, std::vector<std::string>(words.begin(), words.end()), usual);
   });
 }
 

@@ -10,6 +10,7 @@
 
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/base/unicode.hpp>
+#include <heapsum/programs/build_files.hpp>
 #include <heapsum/programs/text.hpp>
 #include <heapsum/syntax/parse.hpp>
 #include <heapsum/syntax/racket.hpp>
@@ -66,13 +67,7 @@ std::string not_a_program(const std::string& file) {
           "{}: error: is an archive of classes, not a program\n"
           "  hint: name a class in it: heapsum run p.Main -cp {}\n",
           file, file);
-  const std::filesystem::path path(file);
-  for (const char* build : {"pom.xml", "build.gradle", "build.gradle.kts"})
-    if (path.filename() == build)
-      return fmt::format(
-          "{}: error: is a build file, not a program\n  hint: name its project: heapsum check {}\n",
-          file, path.has_parent_path() ? path.parent_path().string() : ".");
-  return {};
+  return build_file_error(file, "check").value_or("");
 }
 
 std::string shown_name(const Wanted& wanted) {

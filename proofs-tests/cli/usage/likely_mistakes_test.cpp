@@ -33,11 +33,45 @@ TEST_F(LikelyMistakes, TextInAFileNamedForAnotherFormatIsKeptWithAWarning) {
   EXPECT_FALSE(says(folder_.run("heapsum run cell.javalite -o json"), "warning"));
 }
 
+TEST_F(LikelyMistakes, AnExtensionOfAFormatThatTheCommandLacksGetsItsFormats) {
+  EXPECT_TRUE(
+      ends(folder_.run("heapsum run cell.javalite -o x.csv && grep -q Cell.get x.csv"), 0,
+           "x.csv gets plain text; run has no --format csv, only dot, html, json, smt2, text"));
+  EXPECT_TRUE(ends(folder_.run("heapsum diff cell.javalite -o x.html"), 0,
+                   "diff has no --format html, only json, text"));
+  EXPECT_TRUE(ends(folder_.run("heapsum compare cell.javalite --k 1 -o x.pdf"), 0,
+                   "compare has no --format pdf"));
+}
+
+TEST_F(LikelyMistakes, TheUsualExtensionsOfAFormatGetTheWarningInEachCommand) {
+  folder_.write("any.javalite", "(((class Any () ((bool ok true)))) (Any ok))");
+  for (const auto& [command, warning] :
+       {std::pair("run -o X.JSON", "plain text; add --format json"),
+        {"compare --k 1 -o x.tex", "plain text; add --format latex"},
+        {"check -o x.xml", "plain text; add --format junit-xml"},
+        {"enumerate --assume-method ok -o x.json", "plain text; add --format json"},
+        {"sample -o x.dot", "plain text; add --format dot"},
+        {"view -o x.json", "HTML; add --format json"}})
+    EXPECT_TRUE(ends(folder_.run(std::string("heapsum ") + command + " any.javalite"), 0, warning))
+        << command;
+  for (const char* command :
+       {"run -o x.txt", "run -o x.log", "view -o x.html", "sample --format json -o x.json"}) {
+    const ToolRun run = folder_.run(std::string("heapsum ") + command + " any.javalite");
+    EXPECT_EQ(run.exit_code, 0) << command;
+    EXPECT_FALSE(says(run, "warning")) << command;
+  }
+}
+
 TEST_F(LikelyMistakes, ABuildFileNamesItsProject) {
   folder_.write("shop/pom.xml", "<project/>");
   folder_.write("build.gradle", "plugins {}");
   EXPECT_TRUE(ends(folder_.run("heapsum check shop/pom.xml"), 2, "heapsum check shop\n"));
   EXPECT_TRUE(ends(folder_.run("heapsum run build.gradle"), 2, "heapsum check .\n"));
+  folder_.write("shop/settings.gradle.kts", "include()");
+  EXPECT_TRUE(
+      ends(folder_.run("heapsum check shop/settings.gradle.kts"), 2, "heapsum check shop\n"));
+  EXPECT_TRUE(ends(folder_.run("heapsum scan shop/pom.xml"), 2, "heapsum scan shop\n"));
+  EXPECT_TRUE(ends(folder_.run("heapsum scan build.gradle"), 2, "heapsum scan .\n"));
 }
 
 TEST_F(LikelyMistakes, AValueInQuotesIsNotTakenForAMissingObject) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "formats.hpp"
 
+#include "../reports.hpp"
+
 namespace heapsum::options {
 
 namespace {
@@ -27,6 +29,7 @@ void add_tests_output(CLI::App& command, std::string& into) {
       command, "-o,--output", into,
       "Write to FILE instead of standard output, or write tests into DIR (default heapsum-tests)",
       "FILE|DIR");
+  watch_extension(command, kInputFormats);
 }
 
 void check_input_format(InputFormat format, const programs::Wanted& what) {

@@ -13,6 +13,7 @@
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/class_path_entries.hpp>
+#include <heapsum/programs/build_files.hpp>
 #include <heapsum/programs/java_home.hpp>
 
 #include "java_front_end.hpp"
@@ -124,9 +125,7 @@ void add_surroundings(const std::string& target, Wanted wanted, InputFinder& fin
   if (target.ends_with(".class"))
     for (fs::directory_iterator at(folder, failed), end; !failed && at != end; at.increment(failed))
       if (is_java_code(at->path().string())) finder.add_file(at->path());
-  for (const char* build :
-       {"pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts"})
-    finder.add_file(fs::path(target) / build);
+  for (const char* build : kBuildFiles) finder.add_file(fs::path(target) / build);
 }
 
 }  // namespace

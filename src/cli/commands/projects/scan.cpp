@@ -9,6 +9,7 @@
 
 #include <heapsum/apps/scan/scan.hpp>
 #include <heapsum/base/read_files.hpp>
+#include <heapsum/programs/build_files.hpp>
 
 #include "../../budget/run_budget.hpp"
 #include "../../colours.hpp"
@@ -107,12 +108,15 @@ int run_scan(const options::Scan& options, cluster::Job* job) {
   const task::Clock::time_point begin = task::Clock::now();
   catch_interrupts();
   RunBudget budget(options.how.budget, job);
-  if (!programs::is_java(options.what.program) && !programs::is_project(options.what))
+  if (!programs::is_java(options.what.program) && !programs::is_project(options.what)) {
+    if (const auto error = programs::build_file_error(options.what.program, "scan"))
+      return complain(*error, kBadInput);
     return complain(
         fmt::format("{}: error: there is no Java file, folder, jar, class or package of this "
                     "name\n  hint: heapsum check takes Javalite programs\n",
                     options.what.program),
         kBadInput);
+  }
   scan::Settings how = options.how;
   if (!options.labels.baseline.empty()) {
     auto known = report::read_baseline(options.labels.baseline);

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// The build files of Maven and Gradle. Commands take the folder that has one, and not the file.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace heapsum::programs {
+
+inline constexpr std::array kBuildFiles{"pom.xml", "build.gradle", "build.gradle.kts",
+                                        "settings.gradle", "settings.gradle.kts"};
+
+/// Returns the error for a build file that was given as the program. Its hint applies `command` to the project.
+std::optional<std::string> build_file_error(const std::string& file, std::string_view command);
+
+}  // namespace heapsum::programs
