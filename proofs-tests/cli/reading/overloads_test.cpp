@@ -63,5 +63,23 @@ TEST_F(Overloads, AreListedIfNoneOrSeveralFit) {
     EXPECT_TRUE(ends(run(entry), 2, "hint: it has has(), has(A.Key), has(B.Key), "));
 }
 
+TEST(OverloadsInEquiv, AreChosenByTheirParameters) {
+  const InputFolder folder;
+  const std::string shared = R"(public class Tax {
+  static int of(long n) { return 1; }
+  static int flat(long n) { return 1; }
+  static int flat(int n, String... names) { return 2; }
+  static int of(int n, String... names) { return )";
+  folder.write("old/Tax.java", shared + "3; } }");
+  folder.write("new/Tax.java", shared + "4; } }");
+  const auto equiv = [&](const std::string& entry) {
+    return folder.run("heapsum equiv old/Tax.java new/Tax.java -j 1 --entry '" + entry + "'");
+  };
+  EXPECT_TRUE(ends(equiv("of(int n, java.lang.String... names)"), 10, "3 → 4"));
+  EXPECT_TRUE(ends(equiv("Tax.of(long)=Tax.flat(long)"), 0, "equivalent"));
+  EXPECT_TRUE(ends(equiv("of(int, String[])=flat"), 10, "3 → 2"));
+  EXPECT_TRUE(ends(equiv("of(char)"), 1, "the old version has no method of(char)"));
+}
+
 }  // namespace
 }  // namespace heapsum::testing::overloads_test

@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/programs/overloads.hpp>
+
 #include "callers.hpp"
 #include "drivers.hpp"
 
@@ -74,7 +76,7 @@ std::vector<MemberName> methods_named(JavaVersion& version, const std::string& g
   const std::size_t bracket = std::min(given.find('('), given.size()),
                     dot = given.rfind('.', bracket);
   const std::size_t first = dot == std::string::npos ? 0 : dot + 1;
-  const std::string name = given.substr(first, bracket - first), descriptor = given.substr(bracket);
+  const std::string name = given.substr(first, bracket - first), types = given.substr(bracket);
   std::set<MemberName> all;
   for (const std::string& of : version.selected) {
     if (first > 0 && !names_class(given.substr(0, dot), of)) continue;
@@ -85,7 +87,8 @@ std::vector<MemberName> methods_named(JavaVersion& version, const std::string& g
             m.name == name || (m.name == "<init>" && name == classfile::simple_name(of));
         const MemberName call{of, std::string(m.name), std::string(m.descriptor)};
         if (is_named && !m.flags.is_synthetic() &&
-            (descriptor.empty() || m.descriptor == descriptor) && has_body(version, call))
+            (types.empty() || m.descriptor == types || programs::has_parameters(m, types)) &&
+            has_body(version, call))
           all.insert(call);
       }
     }

@@ -18,7 +18,7 @@ bool has_body(JavaVersion& version, const MemberName& method);
 /// Returns the classes of both versions on whose objects a call runs the method in at least one of them.
 std::vector<std::string> receivers_of(const ClassFiles& files, const MemberName& method);
 
-/// Returns the methods that "m", "C.m" or "p.C.m(I)V" names; "C" and "C.C" name constructors.
+/// Returns the methods that "m", "C.m", "C.m(int)" or "p.C.m(I)V" names; "C" and "C.C" name constructors.
 std::vector<MemberName> methods_named(JavaVersion& version, const std::string& given);
 /// Returns "C.m", with the parameter types if the class has several methods of that name.
 std::string shown_method(const ClassFiles& files, const MemberName& method);

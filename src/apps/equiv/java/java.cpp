@@ -170,7 +170,7 @@ class JavaVersions : public Versions {
       return usage_error(
           fmt::format("--entry: {} and {} name {} of methods\n  hint: both need the same parameter "
                       "and result types, and are static or "
-                      "of one class; a descriptor chooses an overload",
+                      "of one class; 'm(int)' chooses an overload",
                       given_.before.entry, given_.other_entry,
                       fitting.empty() ? "no fitting pair" : "several pairs"));
     entries_ = {fitting[0].before};
