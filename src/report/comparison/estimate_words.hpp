@@ -9,7 +9,7 @@
 namespace heapsum::report {
 
 inline constexpr const char* kEstimateNote =
-    "≈ marks an estimate from sampled paths. It can be far too low if few paths are complete.";
+    "≈ marks an estimate from sampled paths. A rare branch can make it and its error far too low.";
 
 /// "≈130 000", "≈6.1e15" or "≥148"
 std::string estimate_text(const Comparison& c, const ComparisonRow& row);
