@@ -137,7 +137,7 @@ const std::vector<Case> kMembers = {
     {"NullSetting", "private Integer most = 3; public void limit(Integer n) { most = n; } public boolean m() { return most == size; }", 5, "s.limit(null)"},
     {"NullName", "private String name = \"\"; public void call(String n) { name = n; } public boolean m() { return name.isEmpty(); }", 5, "s.call(null)"},
     {"CountedLength", "private int beats; public void beat() { beats++; } public int m() { return 100 / (16 - new int[beats].length); }", 5, "an array of unbounded length"},
-    {"TwiceCountedLength", "private int beats; public void beat() { beats++; } public int m() { return 100 / (64 - new int[2 * (beats & 63)].length); }", 5, "inconclusive"},
+    {"TwiceCountedLength", "private int beats; public void beat() { beats++; } public int m() { return 100 / (64 - new int[2 * (beats & 63)].length); }", 5, "an array of unbounded length"},
     {"BadIndex", "private final int[] a = new int[2]; public int m(int i) { return a[i]; }", 0, "ArrayIndexOutOfBoundsException."},
     {"NullCheckOfJavac", "private final class In { final class Most { } } private In in; public void m() { if (size == 2) in.new Most(); }", 10, "s.m()"},
     {"NullCheckOfOwnLink", "public void m() { if (size > 0) Objects.requireNonNull(top.next); }", 5, "S.m() throws NullPointerException without a bad argument"},
