@@ -10,8 +10,9 @@ from xml.etree import ElementTree
 from list_cases import COSTS, read_costs
 
 LEAST_SECONDS = 1.0
-# Debian 12 has Java 17; ./dev runtimes runs this case with newer JDKs.
-NEEDS_JAVA_21 = {"java_runtime_test:JavaRuntime.SwitchesOnPatternsAreRunAndChecked"}
+# Debian 12 has Java 17; ./dev runtimes runs these cases with newer JDKs.
+NEEDS_JAVA_21 = {"java_runtime_test:JavaRuntime.SwitchesOnPatternsAreRunAndChecked",
+                 "java_runtime_test:JavaRuntime.AVerdictCoversVirtualAndPlatformThreads"}
 
 
 def store(seconds: dict[str, float], known: set[str]) -> None:

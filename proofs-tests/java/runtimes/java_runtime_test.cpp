@@ -66,6 +66,33 @@ TEST(JavaRuntime, SwitchesOnPatternsAreRunAndChecked) {
   expect_right_answers(kHere + "Shapes.java");
 }
 
+TEST(JavaRuntime, AVerdictCoversVirtualAndPlatformThreads) {
+  HS_NEEDS_JDK();
+  if (release() < 21) GTEST_SKIP() << "virtual threads need Java 21";
+  const ScratchFile file(R"(import java.io.*;
+class T {
+  static void needsPlatform() { assert !Thread.currentThread().isVirtual(); }
+  static void needsVirtual() { assert Thread.currentThread().isVirtual(); }
+  static void copies(int b) throws IOException {
+    ByteArrayOutputStream from = new ByteArrayOutputStream(), to = new ByteArrayOutputStream();
+    OutputStream buffered = new BufferedOutputStream(to);
+    from.write(b);
+    from.writeTo(buffered);
+    buffered.flush();
+    assert to.size() == 1;
+  }
+})",
+                         ".java");
+  const auto expect = [&](const char* entry, int exit_code, const char* words) {
+    const ToolRun run = heapsum({"check", file.name(), "--entry", entry});
+    EXPECT_EQ(run.exit_code, exit_code) << run.out << run.err;
+    EXPECT_TRUE(says(run, words)) << run.out;
+  };
+  expect("needsPlatform", 5, "unconfirmed: assertion failure");
+  expect("needsVirtual", 10, "reproduced on a JVM");
+  expect("copies", 0, "safe");
+}
+
 TEST(JavaRuntime, RunsTheTestsThatAreMade) {
   HS_NEEDS_JUNIT();
   const ScratchFolder folder;
