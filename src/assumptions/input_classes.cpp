@@ -54,7 +54,7 @@ const Stored& Facts::Parts::stored_in(const FieldPlace& field, MapUse use) {
     type.arguments.pop_back();
   }
   return stored[{field.field, use}] =
-             field.field->type.is_reference() ? stored_at(code, escape, location) : Stored{};
+             field.field->type.is_reference() ? stored_at(code, escape, walks, location) : Stored{};
 }
 
 const InputClasses& Facts::inputs_of(const FieldName& field,
@@ -69,13 +69,13 @@ const InputClasses& Facts::inputs_of(const FieldName& field,
                              std::ranges::all_of(loads, [](const At& at) {
                                return ignores_values(*at.in, static_cast<Def>(at.index));
                              });
-  const Stored& stored = parts_->stored_in(place, has_only_keys ? MapUse::keys : MapUse::all);
-  const bool is_noticed = may_notice_unmodelled(code, parts_->escape, place,
-                                                parts_->stored_in(place, MapUse::all), readers);
-  if (is_noticed == stored.classes.is_unmodelled) return stored.classes;
-  InputClasses& all = parts_->for_readers.try_emplace(&stored, stored.classes).first->second;
-  all.is_unmodelled = is_noticed;
-  return all;
+  return parts_->stored_in(place, has_only_keys ? MapUse::keys : MapUse::all).classes;
+}
+
+bool Facts::may_notice(const FieldName& field, const std::set<const classfile::Method*>& readers) {
+  const FieldPlace place = parts_->place(field);
+  return may_notice_unmodelled(parts_->code, parts_->escape, place,
+                               parts_->stored_in(place, MapUse::all), readers);
 }
 
 InputClasses Facts::inputs_of(const std::string& owner, const classfile::Method& entry) {
@@ -96,10 +96,12 @@ InputClasses Facts::inputs_of(const std::string& owner, const classfile::Method&
   return all;
 }
 
-InputClasses Facts::inputs_of(const Lambda& lambda, std::size_t captured) {
+const InputClasses& Facts::inputs_of(const Lambda& lambda, std::size_t captured) {
+  const auto [known, is_new] = parts_->captured.try_emplace({lambda.instruction, captured});
+  if (!is_new) return known->second;
   const At at = parts_->at(*lambda.method, lambda.instruction->pc).value();
   const auto& types = parts_->code.lambda(at)->site->type->parameters;
-  if (!types[captured].is_reference()) return {};
+  if (!types[captured].is_reference()) return known->second;
   std::size_t word = 0;
   for (std::size_t n = 0; n < captured; ++n) word += types[n].slots();
   Location location{at.in->place.owner, parts_->escape.nodes_of(at, word), {}};
@@ -108,7 +110,7 @@ InputClasses Facts::inputs_of(const Lambda& lambda, std::size_t captured) {
     location.types.push_back(n ? source_type(parts_->code.hierarchy(), at.in->place, *n)
                                : erased(types[captured]));
   }
-  return stored_at(parts_->code, parts_->escape, location).classes;
+  return known->second = stored_at(parts_->code, parts_->escape, parts_->walks, location).classes;
 }
 
 const InputClasses& Facts::inherited_inputs(const std::string& of) {
@@ -127,7 +129,7 @@ const InputClasses& Facts::inherited_inputs(const std::string& of) {
     for (SiteId id = 0; id < escape.size(); ++id)
       if (id == kOutside || (escape.is_own(id) && hierarchy.is_below(escape.site(id).type, of)))
         elements.nodes.push_back(escape.site(id).contents);
-    at->second = stored_at(parts_->code, escape, elements);
+    at->second = stored_at(parts_->code, escape, parts_->walks, elements);
   }
   all.always.declared.merge(classes_in_arguments(super));
   return all;

@@ -34,7 +34,8 @@ struct Facts::Parts {
   std::map<const classfile::Field*, FieldFacts> fields{};
   std::map<const classfile::Field*, std::vector<Fact>> between_calls{};
   std::map<std::pair<const classfile::Field*, MapUse>, Stored> stored{};
-  std::map<const Stored*, InputClasses> for_readers{};  // where they change is_unmodelled
+  std::map<std::pair<const classfile::Instruction*, std::size_t>, InputClasses> captured{};
+  NestedWalks walks{};
   std::map<std::string, Stored> inherited{};
   std::map<std::string, held::Nest> nests{};
   std::optional<std::set<std::string>> shared_classes{};

@@ -187,8 +187,10 @@ class Facts {
   /// The values of a map are left out if the readers use only its keys.
   const InputClasses& inputs_of(const FieldName& field,
                                 const std::set<const classfile::Method*>& readers);
+  /// The field may hold a JDK object that no input can be, and the readers may tell it from a usual collection.
+  bool may_notice(const FieldName& field, const std::set<const classfile::Method*>& readers);
   InputClasses inputs_of(const std::string& owner, const classfile::Method& entry);
-  InputClasses inputs_of(const Lambda& lambda, std::size_t captured);
+  const InputClasses& inputs_of(const Lambda& lambda, std::size_t captured);
   /// Returns the input classes of the elements that a class inherits from a generic superclass.
   const InputClasses& inherited_inputs(const std::string& of);
   /// One of these elements may be a JDK object that no input can be, and the readers may tell it from a usual collection.
@@ -213,6 +215,8 @@ class Facts {
   bool is_recursive(const classfile::Method& method);
   /// The method may do something else if assertions are disabled.
   bool depends_on_assertions(const std::string& owner, const classfile::Method& method);
+  /// Returns the number of edges of the points-to graph that the queries have followed so far.
+  [[nodiscard]] std::size_t edges_walked() const;
 
  private:
   struct Parts;

@@ -41,7 +41,7 @@ struct InputClasses {
   InputTypes always{};
   /// A generic class holds these only for one of its clients, by the client's top-level class.
   std::map<std::string, InputTypes> for_client{};
-  /// The program stores a view or an immutable collection, which no input can be, and the code may notice that.
+  /// The program stores a view or an immutable collection, which no input can be.
   bool is_unmodelled = false;
   /// Of an entry that only streams call: its argument has passed one of these.
   std::vector<Upstream> upstreams{};

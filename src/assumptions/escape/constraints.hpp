@@ -14,9 +14,9 @@ struct Provenance {
   /// Says whether a declared type tells enough of a caller's object, so that the walk may end there.
   using Narrows = std::function<bool(const std::string&)>;
 
-  std::set<Definition> definitions{};
-  /// The declared types that an object of a caller passes, with their methods.
-  std::set<std::pair<const OwnMethod*, std::string>> types{};
+  std::vector<Definition> definitions{};  // sorted
+  /// The declared types that an object of a caller passes, each with the methods in which it does.
+  std::map<std::string, std::vector<const OwnMethod*>> types{};
   std::set<std::string> narrowed{};  // those of them at which the walk ended
   bool is_open = false;              // an object of a caller may arrive without passing such a type
 };
@@ -54,6 +54,7 @@ class Constraints {
   Node lent = graph.node();      // JDK methods that are not known to write get these
   std::vector<Write> writes{};
   std::vector<Comparison> comparisons{};
+  std::size_t walked = 0;  // the edges that provenance() has followed
 
  private:
   Node node_of(const OwnMethod& m, Def def);
@@ -102,8 +103,14 @@ class Constraints {
   std::map<SiteId, Node> lambda_results_{};
   std::map<const classfile::Field*, Node> fields_{};
   std::vector<std::vector<Node>> predecessors_{};
-  std::vector<Definition> definitions_{};  // by node; the method is null for other nodes
-  std::vector<bool> is_border_{};          // by node: a backward walk ends here
+  /// What a backward walk needs of a node. The graph is too scattered to ask it at each step.
+  struct Stop {
+    Definition definition{nullptr, 0};  // the method is null for other nodes
+    const std::string* type = nullptr;  // of a definition that an object of a caller passes
+    bool is_of_callers = false;
+    bool is_border = false;  // the walk ends here
+  };
+  std::vector<Stop> stops_{};  // by node
 };
 
 }  // namespace heapsum::assumptions

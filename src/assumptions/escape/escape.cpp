@@ -12,6 +12,7 @@ Escape::Escape(OwnCode& code, const Budget& budget)
       may_be_input_(size()),
       is_compared_(size()),
       is_touched_(size()) {
+  for (SiteId id = 0; id < size(); ++id) is_own_.push_back(all_.is_own(site(id)));
   std::vector<const OwnMethod*> roots;
   for (const OwnMethod& m : code.methods())
     if (m.is_root) roots.push_back(&m);

@@ -14,6 +14,9 @@ class Escape {
   [[nodiscard]] const Site& site(SiteId id) const { return all_.graph[id]; }
   [[nodiscard]] SiteId size() const { return all_.graph.size(); }
   [[nodiscard]] const Sites& sites(Node node) const { return all_.graph.sites(node); }
+  [[nodiscard]] Sites sites(const std::vector<Node>& nodes) const {
+    return all_.graph.sites(nodes);
+  }
   const Sites& held_by(const classfile::Field* field) { return sites(all_.node_of(field)); }
   const Sites& operand(const At& at, std::size_t word) { return sites(all_.node_of(at, word)); }
   Node node_of(const classfile::Field* field) { return all_.node_of(field); }
@@ -22,11 +25,13 @@ class Escape {
   Provenance provenance(const std::vector<Node>& nodes, const Provenance::Narrows& narrows) {
     return all_.provenance(nodes, narrows);
   }
+  /// Returns the number of edges that provenance() has followed so far.
+  [[nodiscard]] std::size_t walked() const { return all_.walked; }
   /// Returns the objects and, at any depth, the contents of those that are arrays or JDK objects of the program.
   [[nodiscard]] std::set<SiteId> with_contents(const Sites& objects) const;
   /// Returns the exact classes of the objects; nothing if one is not known.
   [[nodiscard]] std::optional<std::set<std::string>> classes_of(const Sites& sites) const;
-  [[nodiscard]] bool is_own(SiteId id) const { return all_.is_own(site(id)); }
+  [[nodiscard]] bool is_own(SiteId id) const { return is_own_[id]; }
 
   /// Returns the class whose initialiser is the only code that runs the method, or null.
   [[nodiscard]] const Klass* initialiser_of(const OwnMethod& m) const;
@@ -64,7 +69,7 @@ class Escape {
 
   OwnCode& code_;
   Constraints all_;
-  std::vector<bool> runs_later_{}, may_be_input_{}, is_compared_{}, is_touched_{};
+  std::vector<bool> runs_later_{}, is_own_{}, may_be_input_{}, is_compared_{}, is_touched_{};
   std::map<std::pair<SiteId, const classfile::Field*>, std::set<const Klass*>> writers_{};
   std::map<std::pair<const classfile::Field*, const Klass*>, std::vector<bool>>
       marked_{};  // the same, by site

@@ -54,6 +54,18 @@ bool PointsTo::fits(const Site& site, const std::string& type) {
   return hierarchy_.is_below(type, site.type) || hierarchy_.find(site.type).is_interface();
 }
 
+Sites PointsTo::sites(const std::vector<Node>& nodes) const {
+  Bits members(size() / kWordBits + 1);
+  for (const Node node : nodes) {
+    const Bits& more = nodes_[node].members;
+    for (std::size_t n = 0; n < more.size(); ++n) members[n] |= more[n];
+  }
+  Sites all;
+  for (std::size_t n = 0; n < members.size(); ++n)
+    for (auto left = members[n]; left != 0; left &= left - 1) all.push_back(lowest_site(n, left));
+  return all;
+}
+
 bool PointsTo::has(Node node, SiteId site) const { return has_bit(nodes_[node].members, site); }
 
 bool PointsTo::admits(Node node, SiteId site) {

@@ -46,6 +46,8 @@ class PointsTo {
   void solve(const Budget& budget);
 
   [[nodiscard]] const Sites& sites(Node node) const { return nodes_[node].sites; }
+  /// Returns the sites of all these nodes, in ascending order.
+  [[nodiscard]] Sites sites(const std::vector<Node>& nodes) const;
   [[nodiscard]] bool has(Node node, SiteId site) const;
   /// Returns the roots and, at any depth, the contents of the sites that are opened.
   [[nodiscard]] Sites with_contents(const Sites& roots,

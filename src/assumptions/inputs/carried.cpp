@@ -72,16 +72,15 @@ class Carriers {
 
   /// An operand gives its elements or its results.
   void open(const At& call, std::size_t word) {
-    for (const Node node : escape_.nodes_of(call, word))
-      for (const SiteId id : escape_.sites(node)) {
-        if (id <= kUnknown || is_opened_[id]) continue;
-        is_opened_[id] = true;
-        const Site& site = escape_.site(id);
-        if (site.kind == Site::Kind::lambda) add(escape_.results_of(id));
-        if (escape_.is_own(id) || is_value_class(site.type)) continue;
-        add(site.contents);
-        if (site.at.in != nullptr) note_call(site.at);
-      }
+    for (const SiteId id : escape_.sites(escape_.nodes_of(call, word))) {
+      if (id <= kUnknown || is_opened_[id]) continue;
+      is_opened_[id] = true;
+      const Site& site = escape_.site(id);
+      if (site.kind == Site::Kind::lambda) add(escape_.results_of(id));
+      if (escape_.is_own(id) || is_value_class(site.type)) continue;
+      add(site.contents);
+      if (site.at.in != nullptr) note_call(site.at);
+    }
   }
 
   OwnCode& code_;

@@ -52,10 +52,11 @@ bool admits_anything(const GenericType& type) {
 
 class Sorter {
  public:
-  Sorter(OwnCode& code, Escape& escape, const Location& location)
+  Sorter(OwnCode& code, Escape& escape, NestedWalks& walks, const Location& location)
       : code_(code),
         hierarchy_(code.hierarchy()),
         escape_(escape),
+        walks_(walks),
         location_(location),
         serves_clients_(is_generic(hierarchy_, *location.owner) ||
                         is_container(hierarchy_, top_level(location.owner->name)) ||
@@ -65,8 +66,7 @@ class Sorter {
     for (const GenericType& type : location_.types)
       found_.classes.always.declared.merge(classes_in_arguments(type));
     for (Level level{location_.nodes, location_.types, false}; !level.types.empty();) {
-      if (std::ranges::any_of(level.types, admits_anything))
-        level.nodes = with_carried(code_, escape_, level.nodes);
+      if (std::ranges::any_of(level.types, admits_anything)) level.nodes = carried_to(level);
       sort(level);
       // A nested level has the contents at any depth already.
       if (level.is_nested && std::ranges::all_of(level.types, admits_anything)) break;
@@ -78,15 +78,19 @@ class Sorter {
   }
 
  private:
-  [[nodiscard]] std::set<SiteId> sites_of(const Level& level) const {
-    std::vector<bool> is_seen(escape_.size());
-    std::set<SiteId> all;
-    for (const Node node : level.nodes)
-      for (const SiteId id : escape_.sites(node)) {
-        if (!is_seen[id]) all.insert(id);
-        is_seen[id] = true;
-      }
-    return all;
+  std::vector<Node> carried_to(const Level& level) {
+    if (!level.is_nested) return with_carried(code_, escape_, level.nodes);
+    const auto [at, is_new] = walks_.carried.try_emplace(level.nodes);
+    if (is_new) at->second = with_carried(code_, escape_, level.nodes);
+    return at->second;
+  }
+
+  std::shared_ptr<const Provenance> provenance_of(const Level& level) {
+    std::shared_ptr<const Provenance> unshared;
+    auto& known = level.is_nested ? walks_.provenances[level.nodes] : unshared;
+    if (!known)
+      known = std::make_shared<const Provenance>(escape_.provenance(level.nodes, is_value_class));
+    return known;
   }
 
   std::vector<GenericType> element_types(GenericType type) {
@@ -114,7 +118,7 @@ class Sorter {
     }
     if (next.types.empty()) return next;
     Sites roots;
-    for (const SiteId id : sites_of(level)) {
+    for (const SiteId id : escape_.sites(level.nodes)) {
       roots.push_back(id);
       if (id != kOutside || !has_container) continue;
       next.nodes.push_back(escape_.site(id).contents);
@@ -154,9 +158,10 @@ class Sorter {
   }
 
   void sort(const Level& level) {
-    const std::set<SiteId> sites = sites_of(level);
+    const Sites sites = escape_.sites(level.nodes);
     provenance_.reset();
-    if (sites.contains(kOutside)) add_arguments(level);
+    is_sorted_source_.assign(escape_.size(), false);
+    if (std::ranges::binary_search(sites, kOutside)) add_arguments(level);
     bool has_untyped = false;
     for (const SiteId id : sites) {
       if (id == kOutside) continue;
@@ -176,16 +181,16 @@ class Sorter {
                  !type.arguments.empty();
         }))
       return;
-    provenance_ = escape_.provenance(level.nodes, is_value_class);
+    provenance_ = provenance_of(level);
     const auto is_narrower = [&](const std::string& of) {
       return !of.starts_with('[') &&
              std::ranges::none_of(level.types, [&](const GenericType& type) {
                return hierarchy_.is_below(type.name, of);
              });
     };
-    for (const auto& [in, of] : provenance_->types)
+    for (const auto& [of, methods] : provenance_->types)
       if (is_narrower(of) && (!fitting(level, of).empty() || fits_untyped(level, of)))
-        types_of(in).declared.insert(of);
+        for (const OwnMethod* in : methods) types_of(in).declared.insert(of);
     const bool is_vague = std::ranges::any_of(level.types, [](const GenericType& type) {
       return type.arguments.empty() || std::ranges::any_of(type.arguments, &GenericType::is_bound);
     });
@@ -208,7 +213,8 @@ class Sorter {
       return std::ranges::any_of(provenance_->definitions, [](const Definition& d) {
         return d.second >= 0 && At{d.first, 0}.def(d.second).op() == Opcode::ldc;
       });
-    return provenance_->definitions.contains({site.at.in, static_cast<Def>(site.at.index)});
+    return std::ranges::binary_search(provenance_->definitions,
+                                      Definition(site.at.in, static_cast<Def>(site.at.index)));
   }
 
   /// Facts::lasting_lambdas has the lambdas.
@@ -254,6 +260,8 @@ class Sorter {
   void add_sources(const Level& level, SiteId id) {
     if (!followed_.insert(id).second) return;
     for (const SiteId source : escape_.sites(escape_.site(id).source)) {
+      if (is_sorted_source_[source]) continue;
+      is_sorted_source_[source] = true;
       const Site& site = escape_.site(source);
       if (escape_.is_own(source))
         add_own(level, site);
@@ -265,6 +273,7 @@ class Sorter {
   /// A generic method of the JDK may return whatever the JDK was given. Containers are unmodelled then in any case.
   void add_passed_on(const Level& level) {
     Level typed;
+    is_sorted_source_.assign(escape_.size(), false);
     std::ranges::copy_if(level.types, std::back_inserter(typed.types), [&](const auto& type) {
       return is_open_type(type.name) && !is_container(hierarchy_, type.name);
     });
@@ -287,18 +296,21 @@ class Sorter {
   OwnCode& code_;
   Hierarchy& hierarchy_;
   Escape& escape_;
+  NestedWalks& walks_;
   const Location& location_;
   const bool serves_clients_;
   Stored found_{};
-  std::optional<Provenance> provenance_{};  // of the current level, if callers can fill it
+  std::shared_ptr<const Provenance> provenance_{};  // of the current level, if callers can fill it
   std::vector<Node> comparators_{};
   std::set<SiteId> followed_{};
+  std::vector<bool>
+      is_sorted_source_{};  // by site, at the current level; views share their sources
 };
 
 }  // namespace
 
-Stored stored_at(OwnCode& code, Escape& escape, const Location& location) {
-  return Sorter(code, escape, location).all();
+Stored stored_at(OwnCode& code, Escape& escape, NestedWalks& walks, const Location& location) {
+  return Sorter(code, escape, walks, location).all();
 }
 
 std::set<std::string> bounding_classes(OwnCode& code, Escape& escape,

@@ -22,7 +22,14 @@ struct Stored {
   std::set<SiteId> unmodelled{};
 };
 
-Stored stored_at(OwnCode& code, Escape& escape, const Location& location);
+/// The contents of a container that callers can fill are all that has escaped. So the nested levels of most locations have the
+/// same nodes, and a walk from these covers much of the graph. Each is made once.
+struct NestedWalks {
+  std::map<std::vector<Node>, std::vector<Node>> carried{};
+  std::map<std::vector<Node>, std::shared_ptr<const Provenance>> provenances{};
+};
+
+Stored stored_at(OwnCode& code, Escape& escape, NestedWalks& walks, const Location& location);
 
 /// Returns classes such that each object of the nodes is an instance of one; none if that says no more than their type.
 std::set<std::string> bounding_classes(OwnCode& code, Escape& escape,
