@@ -83,6 +83,21 @@ int dispatch(const options::Command& command, cluster::Job* job) {
   return std::visit(match{core, others}, command);
 }
 
+#ifndef HEAPSUM_CORE_BUILD
+/// Lets --max-work limit the input classes of the commands that report a doubt if some are left out. Nothing charges `whole`.
+void limit_lowering(options::Command& command, WorkAccount& whole) {
+  const auto limit = [&](programs::Wanted& what, const task::Budget& budget) {
+    if (!budget.max_work) return;
+    whole.most = *budget.max_work;
+    what.budget.account = &whole;
+  };
+  if (auto* o = std::get_if<options::Check>(&command)) limit(o->what, o->how.how.budget);
+  if (auto* o = std::get_if<options::Scan>(&command)) limit(o->what, o->how.budget);
+  if (auto* o = std::get_if<options::Testgen>(&command)) limit(o->what, o->how.how.budget);
+  if (auto* o = std::get_if<options::Equiv>(&command)) limit(o->what.before, o->how.how.budget);
+}
+#endif
+
 /// An interrupt also ends javac and lowering, which is no fault of the program.
 int run_command(options::Command command, cluster::Job* job) {
   std::visit(
@@ -90,6 +105,10 @@ int run_command(options::Command command, cluster::Job* job) {
         if constexpr (requires { o.what.budget.cancel; }) o.what.budget.cancel = &interrupted();
       },
       command);
+#ifndef HEAPSUM_CORE_BUILD
+  WorkAccount whole;
+  limit_lowering(command, whole);
+#endif
   const int code = dispatch(command, job);
   return code == kBadInput && interrupting_signal() != 0 ? kSignal + interrupting_signal() : code;
 }

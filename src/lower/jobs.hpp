@@ -22,6 +22,7 @@ struct Wish {
   std::function<void(const Job&)> on_job{};
   bool compares_versions = false;      // the program is for `equiv`
   std::function<void()> after_jobs{};  // called once; it may request more
+  bool has_few_input_classes = false;  // --max-work does not allow all of them
 };
 
 /// Until none is left, or it is late. What is wrong with the bytecode of one of them, for people.

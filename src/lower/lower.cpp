@@ -150,7 +150,17 @@ bool lightens_invariants(const Start& start, const Wish& wish) {
          !wish.compares_versions && wish.bodies == Bodies::own;
 }
 
-/// With the bodies that methods have, until the deadline, or with none.
+/// A library may store nearly all of its classes in one field of type Object, and each program that reads the field then takes
+/// seconds to lower. No search could try so many classes with little work, so it gets only a few of them, and a doubt.
+void limit_input_classes(World& world, const Wish& wish) {
+  using enum InputClasses::Excess;
+  constexpr std::uint64_t kFew = 20, kUsual = 200, kWorkOfClass = 20'000;
+  if (world.budget.account == nullptr) return;
+  if (wish.has_few_input_classes) return world.inputs.limit(kFew, is_left_out);
+  world.inputs.limit(kUsual + world.budget.account->most / kWorkOfClass, ends_lowering);
+}
+
+/// With the bodies that methods have, or with none. There is no result after the deadline, or with too many input classes.
 std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& classes,
                                                      const Start& start, const Demand& demand,
                                                      Wish wish) {
@@ -171,6 +181,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   if (start.is_library_raw) world.kept.leave_library_raw();
   if (start.input_use != InputUse::symbolic) world.ages.search_for_cycles();
   if (wish.bodies == Bodies::own) world.budget = demand.budget;
+  if (start.makes_stubs && wish.bodies == Bodies::own) limit_input_classes(world, wish);
   world.compares_versions = wish.compares_versions;
   if (has_inputs && !wish.compares_versions) world.kept.build_views();
   world.by_contract = start.by_contract;
@@ -270,6 +281,11 @@ Result<OnDemand, std::string> lower_on_demand(classfile::ClassPath& classes, Sta
   const auto facts = start.facts == nullptr ? facts_for(classes, start, {}) : nullptr;
   if (facts) start.facts = facts.get();
   auto whole = lowered(classes, start, demand, {start.keeps_output, Bodies::own});
+  if (!whole && !demand.budget.is_expired()) {
+    Wish wish{start.keeps_output, Bodies::own};
+    wish.has_few_input_classes = true;
+    whole = lowered(classes, start, demand, std::move(wish));
+  }
   return whole ? *std::move(whole)
                : *lowered(classes, start, demand, {start.keeps_output, Bodies::left_out});
 }
@@ -289,7 +305,12 @@ Result<WithOrigins, std::string> lower_with_origins(classfile::ClassPath& classe
     const classfile::Method& m = *job.place.method;
     origins[job.id] = {job.place.owner->name, std::string(m.name), std::string(m.descriptor)};
   };
-  auto whole = lowered(classes, start, demand, std::move(wish));
+  auto whole = lowered(classes, start, demand, wish);
+  if (!whole && !demand.budget.is_expired()) {
+    origins.clear();
+    wish.has_few_input_classes = true;
+    whole = lowered(classes, start, demand, std::move(wish));
+  }
   if (!whole) return Failure{std::string("heapsum: error: --timeout left no time to lower it\n")};
   if (!*whole) return Failure{whole->error()};
   OnDemand made = std::move(*whole).value();

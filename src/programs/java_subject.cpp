@@ -235,7 +235,10 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
     start.facts = entry_facts_.get();
   }
   const lower::Demand late{{Deadline::value_type{}}};
-  auto lowered = lower::lower_on_demand(classes_, std::move(start), has_given_up_ ? late : demand);
+  lower::Demand within = has_given_up_ ? late : demand;
+  // All programs of a run have the same input classes, whatever share of the work their search gets.
+  within.budget.account = wanted_.budget.account;
+  auto lowered = lower::lower_on_demand(classes_, std::move(start), within);
   if (!lowered) return lowered;
   lower::OnDemand made = std::move(lowered).value();
   const lower::JavaNames& names = made.lowered.names;

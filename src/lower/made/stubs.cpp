@@ -137,9 +137,9 @@ bool Stubs::wants_stub(const Klass& k) {
   const bool may_be_given = asked_types_.contains(k.name) || fields_.own_types().contains(k.name);
   if (k.name == kIterator && !may_be_given) return false;  // the runtime's classes make their own
   return std::ranges::none_of(classes_.order(), [&](const std::string& c) {
-    return !(is_of_runtime && classfile::is_of_the_runtime(c)) &&
+    return !(is_of_runtime && classfile::is_of_the_runtime(c)) && hierarchy_.is_below(c, k.name) &&
            !hierarchy_.find(c).is_abstract() && !(may_be_given && hierarchy_.find(c).is_lambda()) &&
-           !classes_.is_opaque(c) && hierarchy_.is_below(c, k.name);
+           !classes_.is_opaque(c);
   });
 }
 

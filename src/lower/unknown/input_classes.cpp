@@ -14,17 +14,37 @@ bool InputClasses::reach(const std::string& name) {
   return true;
 }
 
+bool InputClasses::admit(const std::set<std::string>& names) {
+  if (!limit_) return true;
+  const auto [most, excess] = *limit_;
+  std::set<std::string> more;
+  for (const std::string& name : names)
+    if (!classfile::is_of_the_runtime(name) && !name.starts_with('[') && !classes_.has(name) &&
+        !admitted_.contains(name))
+      more.insert(name);
+  if (admitted_.size() + more.size() <= most) {
+    admitted_.merge(more);
+    return true;
+  }
+  has_ended_lowering_ = excess == Excess::ends_lowering;
+  remarks_.doubts.insert(
+      "the input may hold objects of more classes than --max-work allows, and some were left out");
+  return false;
+}
+
 void InputClasses::add(const assumptions::InputTypes& types) {
-  for (const std::string& name : types.stored) reach(name);
-  for (const std::string& type : types.declared)
-    if (reach(type) && declared_.insert(type).second) parts_.stubs.may_be_given(type);
+  if (admit(types.stored))
+    for (const std::string& name : types.stored) reach(name);
+  if (admit(types.declared))
+    for (const std::string& type : types.declared)
+      if (reach(type) && declared_.insert(type).second) parts_.stubs.may_be_given(type);
   for (const std::string& name : types.implementing) classes_.may_be_input(name);
   for (const std::string& type : types.hidden) parts_.implementations.note_hidden(type);
 }
 
 void InputClasses::add(const assumptions::InputClasses& all) {
   add(all.always);
-  waiting_.insert(all.for_client.begin(), all.for_client.end());
+  for (const auto& [client, types] : all.for_client) waiting_.emplace(client, &types);
 }
 
 void InputClasses::add_inherited() {
@@ -42,7 +62,7 @@ void InputClasses::add_captured() {
     for (std::size_t n = 0; n < k->file->fields.size(); ++n) {
       const classfile::Field* field = &k->file->fields[n];
       if (!fields_.reads(field) || !captured_.insert(field).second) continue;
-      const assumptions::InputClasses all = facts_.inputs_of(lambda, n);
+      const assumptions::InputClasses& all = facts_.inputs_of(lambda, n);
       add(all);
       if (field->type.is_reference()) parts_.stubs.may_be_given(name_of(field->type));
       if (all.is_unmodelled)
@@ -60,17 +80,19 @@ void InputClasses::enter(const MethodPlace& entry) {
 void InputClasses::settle(const std::set<const classfile::Method*>& lowered) {
   if (!has_input_ || is_about_runtime_) return;
   if (added_.insert(&of_entry_).second) add(of_entry_);
-  for (const assumptions::FieldName& field : parts_.kept.input_fields())
+  for (const assumptions::FieldName& field : parts_.kept.input_fields()) {
+    if (has_ended_lowering_) return;
     if (const auto& all = facts_.inputs_of(field, lowered); added_.insert(&all).second) add(all);
+  }
   add_captured();
   add_inherited();
   for (const std::string& client : clients_)
-    while (const auto waiting = waiting_.extract(client)) add(waiting.mapped());
+    while (const auto waiting = waiting_.extract(client)) add(*waiting.mapped());
 }
 
 void InputClasses::add_doubts(const std::set<const classfile::Method*>& lowered) {
   for (const assumptions::FieldName& field : parts_.kept.unmodelled())
-    if (is_about_runtime_ || facts_.inputs_of(field, lowered).is_unmodelled)
+    if (is_about_runtime_ || facts_.may_notice(field, lowered))
       remarks_.doubts.insert(unmodelled_contents(field.owner, field.field->name));
   for (const std::string& name : own_classes_)
     if (facts_.may_notice_inherited(name, lowered))

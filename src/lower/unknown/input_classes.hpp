@@ -24,6 +24,12 @@ class InputClasses : Part {
 
   InputClasses(const Part& part, const Parts& parts) : Part(part), parts_(parts) {}
 
+  /// What happens if the input needs more own classes than the most that it may have.
+  enum class Excess : std::uint8_t { ends_lowering, is_left_out };
+  void limit(std::uint64_t most, Excess excess) { limit_ = {most, excess}; }
+  [[nodiscard]] bool has_ended_lowering() const { return has_ended_lowering_; }
+  /// Returns whether the input may have all these classes too. If it may not, there is a doubt.
+  bool admit(const std::set<std::string>& names);
   void enter(const MethodPlace& entry);
   /// Adds the classes of all that these methods read.
   void settle(const std::set<const classfile::Method*>& lowered);
@@ -43,12 +49,15 @@ class InputClasses : Part {
   void add_captured();
 
   Parts parts_;
+  std::optional<std::pair<std::uint64_t, Excess>> limit_{};
+  bool has_ended_lowering_ = false;
+  std::set<std::string> admitted_{};  // own classes that only an input has brought in
   const classfile::Method* entry_ = nullptr;
   assumptions::InputClasses of_entry_{};
   std::set<std::string> declared_{}, clients_{};
   std::set<const assumptions::InputClasses*> added_{};
   std::set<const classfile::Field*> captured_{};
-  std::multimap<std::string, assumptions::InputTypes> waiting_{};  // for their client
+  std::multimap<std::string_view, const assumptions::InputTypes*> waiting_{};  // for their client
   std::vector<std::string> own_classes_{};
   std::size_t classes_seen_ = 0;
 };

@@ -43,8 +43,10 @@ void World::reach_candidates() {
       return !stubs.is_stubbed(type) && !(is_of_runtime && implementations.is_open(type));
     };
     const auto is_super = [&](const std::string& type) { return hierarchy.is_below(name, type); };
-    if (k.file != nullptr && (is_known(k.super) || std::ranges::any_of(k.interfaces, is_known) ||
-                              (!is_of_runtime && std::ranges::any_of(of_unknowns, is_super))))
+    if (k.file != nullptr &&
+        (is_known(k.super) || std::ranges::any_of(k.interfaces, is_known) ||
+         (!is_of_runtime && std::ranges::any_of(of_unknowns, is_super))) &&
+        inputs.admit({name}))
       classes.reach(name);
   }
 }

@@ -86,9 +86,9 @@ struct World {
   bool serves_contracts = false;   // as in Start
   bool compares_versions = false;  // as in Wish
 
-  /// What is lowered will not be used: there is no more time.
   [[nodiscard]] bool serves_inputs() const { return part.is_symbolic() || fields.passes_over(); }
-  [[nodiscard]] bool is_late() const { return budget.is_expired(); }
+  /// What is lowered will not be used: there is no more time, or the input has too many classes.
+  [[nodiscard]] bool is_late() const { return budget.is_expired() || inputs.has_ended_lowering(); }
 
  private:
   void reach_candidates();
