@@ -2,12 +2,13 @@
 #include <heapsum/calls/walks.hpp>
 
 #include <algorithm>
-#include <deque>
 
 #include <fmt/format.h>
 
 #include <heapsum/analysis/calls.hpp>
+#include <heapsum/callers/members.hpp>
 #include <heapsum/calls/shared_state.hpp>
+#include <heapsum/jvm/time_limits.hpp>
 
 namespace heapsum::calls {
 namespace {
@@ -42,37 +43,6 @@ std::set<std::string> inherited_classes(callers::Api& api, const std::string& of
   return all;
 }
 
-/// Adds the producers of each type that the calls on the class take, and of the types that those take.
-void add_producers(callers::Api& api, jvm::WalkWish& wish) {
-  constexpr std::size_t kMostTypes = 64;
-  const std::string package = callers::package_of(wish.of);
-  std::deque<std::string> types{wish.of};
-  const auto add_parameters = [&](const classfile::Method& m) {
-    for (const classfile::FieldType& type : m.type->parameters)
-      if (!type.class_name.empty() && !classfile::is_of_the_runtime(type.class_name) &&
-          std::ranges::count(types, type.class_name) == 0)
-        types.emplace_back(type.class_name);
-  };
-  for (const classfile::ClassFile* c : api.nest(classfile::top_level(wish.of)))
-    for (const auto& [owner, m] : api.methods(*c))
-      if (!m->flags.is_private()) add_parameters(*m);
-  for (std::size_t n = 0; n < std::min(types.size(), kMostTypes); ++n) {
-    const std::string& type = types[n];
-    for (const callers::Producer& p : api.open_producers(type, package)) {
-      if (p.needs_receiver()) continue;
-      const std::string owner(p.owner->name);
-      if (classfile::top_level(owner) != classfile::top_level(type))
-        wish.producers.insert(fmt::format("{} {}", type, owner));
-      if (p.method == nullptr || classfile::top_level(owner) == classfile::top_level(wish.of))
-        continue;
-      if (!p.method->flags.is_public() && !p.method->flags.is_protected())
-        wish.open.insert(
-            goal_of({owner, std::string(p.method->name).append(p.method->descriptor)}));
-      add_parameters(*p.method);
-    }
-  }
-}
-
 }  // namespace
 
 std::vector<std::string> walked_classes(callers::Api& api, const std::string& top_level) {
@@ -101,17 +71,12 @@ std::vector<std::string> walked_classes(callers::Api& api, const std::string& to
 jvm::WalkWish walks_of(callers::Api& api, const std::string& of_class, jvm::WalkWish::Aim aim,
                        task::Work work) {
   jvm::WalkWish wish{aim, of_class, work};
-  // A helper of public methods has preconditions that a walk does not know.
-  callers::Api outer(api.hierarchy().path(), {of_class}, callers::Access::outermost);
-  for (const programs::Entry& entry : entries_of(api, classfile::top_level(of_class))) {
-    const std::string_view method = entry.method;
-    const auto m = api.hierarchy().method(entry.owner, method.substr(0, method.find('(')),
-                                          method.substr(method.find('(')));
-    if (m && !m->method->flags.is_protected() && !m->method->flags.is_public() &&
-        outer.is_open(*m->owner->file, *m->method, callers::package_of(of_class)))
-      wish.open.insert(goal_of(entry));
-  }
-  add_producers(api, wish);
+  callers::Members usable = callers::members_around(api, of_class);
+  if (usable.is_cut)
+    jvm::note_cut(fmt::format("the random walks of {} use only the {} types nearest to it",
+                              classfile::java_name(of_class), callers::kMostTypes));
+  wish.members = std::move(usable.of_types);
+  wish.producers = std::move(usable.producers);
   return wish;
 }
 

@@ -65,6 +65,17 @@ Fuzzed without_reply(const Ending& end) {
   return {end.kind == timed_out ? Fuzzed::End::stuck : Fuzzed::End::late};
 }
 
+std::string lines_by_type(std::string_view word,
+                          const std::map<std::string, std::set<std::string>>& all) {
+  std::string lines;
+  for (const auto& [type, names] : all) {
+    lines += fmt::format("{} {}", word, hexadecimal(type, "%"));
+    for (const std::string& name : names) lines += " " + hexadecimal(name, "%");
+    lines += '\n';
+  }
+  return lines;
+}
+
 }  // namespace
 
 Fuzzer::Fuzzer(std::string home, Trust trust, Surroundings surroundings)
@@ -153,8 +164,6 @@ Fuzzed Fuzzer::walk(const WalkWish& wish, const cage::Patience& patience) {
   const WalkRestrictions& only = wish.restrictions;
   if (only.compares_only_results) lines += "results\n";
   for (const auto& [word, names] : {std::pair("name", &wish.names),
-                                    {"open", &wish.open},
-                                    {"producer", &wish.producers},
                                     {"watched", &wish.watched},
                                     {"ignored", &only.ignored},
                                     {"assumed", &only.assumed},
@@ -162,6 +171,8 @@ Fuzzed Fuzzer::walk(const WalkWish& wish, const cage::Patience& patience) {
                                     {"static", &only.statics}})
     for (const std::string& name : *names)
       lines += fmt::format("{} {}\n", word, hexadecimal(name, "%"));
+  if (wish.aim != WalkWish::Aim::as_before)
+    lines += lines_by_type("members", wish.members) + lines_by_type("producers", wish.producers);
   for (const std::int64_t number : wish.numbers) lines += fmt::format("number {}\n", number);
   for (const std::vector<char16_t>& text : wish.strings) lines += "string " + word_of(text) + "\n";
   session_->use(both);

@@ -14,6 +14,7 @@ namespace {
 struct Cuts {
   std::mutex mutex{};
   std::set<std::pair<RunKind, TimeLimit>> all{};
+  std::set<std::string> others{};
 };
 
 Cuts& cuts_of_process() {
@@ -43,12 +44,19 @@ void note_cut(RunKind run, TimeLimit limit) {
   cuts.all.emplace(run, limit);
 }
 
+void note_cut(std::string sentence) {
+  Cuts& cuts = cuts_of_process();
+  const std::lock_guard lock(cuts.mutex);
+  cuts.others.insert(std::move(sentence));
+}
+
 std::vector<std::string> take_cuts() {
   Cuts& cuts = cuts_of_process();
   const std::lock_guard lock(cuts.mutex);
   std::vector<std::string> all;
   for (const auto& [run, limit] : std::exchange(cuts.all, {}))
     all.push_back(sentence_of_cut(run, limit));
+  for (const std::string& sentence : std::exchange(cuts.others, {})) all.push_back(sentence);
   return all;
 }
 

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -88,15 +89,14 @@ struct WalkWish {
   std::string of{};
   std::uint64_t work = 0;
   std::set<std::string> names{};
-  std::set<std::string> open{};     // members that callers use although they are not public
   std::set<std::string> watched{};  // classes whose writes count beside those of the measured one
   std::string other_class_path{};
   bool has_null = false;
   Strings strings{};  // they join the constants of the code, as the numbers do
   std::set<std::int64_t> numbers{};
   WalkRestrictions restrictions{};
-  std::set<std::string>
-      producers{};  // "p/Type p/Owner": that class of another file produces the type
+  /// By type, as in callers/members.hpp. A walk uses nothing else of the program.
+  std::map<std::string, std::set<std::string>> members{}, producers{};
 };
 
 /// A shrunk walk.

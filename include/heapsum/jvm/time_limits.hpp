@@ -20,6 +20,8 @@ enum class TimeLimit : std::uint8_t {
 };
 
 void note_cut(RunKind run, TimeLimit limit);
+/// Notes a limit other than time, which the same reports name.
+void note_cut(std::string sentence);
 /// Returns a sentence for each kind of cut in this process since the last call.
 std::vector<std::string> take_cuts();
 

@@ -14,11 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TimeZone;
 
 /** Serves the requests of jvm/fuzzer.cpp on file descriptor 3, in the manner of Replay, and watches over each. */
@@ -126,8 +128,8 @@ final class Fuzzer implements Runnable {
         case "alternatives" -> hasAlternatives = true;
         case "samples" -> samples = Integer.parseInt(request[1]);
         case "sample" -> batch.add(given = new HashMap<>());
-        case "open" -> wish.open.add(decoded(1));
-        case "producer" -> wish.producers.add(decoded(1));
+        case "members" -> wish.members.put(decoded(1), decodedFrom(2));
+        case "producers" -> wish.producers.put(decoded(1), decodedFrom(2));
         case "name" -> wish.names.add(decoded(1));
         case "watched" -> wish.watched.add(decoded(1).replace('/', '.'));
         case "ignored" -> wish.restrictions.ignored.add(decoded(1));
@@ -152,6 +154,12 @@ final class Fuzzer implements Runnable {
       }
     }
     return null;
+  }
+
+  private Set<String> decodedFrom(int first) {
+    Set<String> all = new HashSet<>();
+    for (int word = first; word < request.length; word++) all.add(decoded(word));
+    return all;
   }
 
   private String decoded(int word) {

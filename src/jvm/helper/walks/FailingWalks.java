@@ -100,7 +100,7 @@ final class FailingWalks extends Walks {
   private Term call(String owner, String method, Term... operands) {
     Term term = new Term(Term.Kind.CALL, owner + "." + method, Value.of('I', -1), List.of(operands));
     Class<?> type = version.type("L" + owner + ";");
-    term.callable = new Members(type, Integer.class, Set.of(), Set.of()).callable(new Typed(type, List.of()), version.member(term.name));
+    term.callable = new Members.Callable(new Typed(type, List.of()), version.member(term.name), Integer.class);
     return term;
   }
 

@@ -15,20 +15,27 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The members that a caller in the package of the walked class can use, in an order that is the same on each JVM. */
+/** Gives generic types to the members that callers/members.hpp has chosen, and an order that is the same on each JVM. */
 final class Members {
-  /** These only repeat other methods, depend on the identity of objects, or begin something that a walk cannot follow. */
-  private static final Set<String> LEFT_OUT = Set.of("hashCode", "main", "stream", "parallelStream", "spliterator", "finalize");
-
   /** A constructor, a method or the read of a field, as a member of one type. */
   static final class Callable {
-    String name;
-    Member member;
-    Typed owner, result;
+    final String name;
+    final Member member;
+    final Typed owner, result;
     final List<Typed> parameters = new ArrayList<>();
     /** It was seen to change an object, in one of so many calls. */
     boolean writes;
     int watched;
+
+    Callable(Typed owner, Member member, Class<?> key) {
+      name = nameOf(owner.raw, member);
+      this.member = member;
+      this.owner = owner;
+      result = member instanceof Constructor ? owner
+          : owner.resolve(member instanceof Field f ? f.getGenericType() : ((Method) member).getGenericReturnType(), key);
+      if (member instanceof Executable code)
+        for (Type type : code.getGenericParameterTypes()) parameters.add(owner.resolve(type, key));
+    }
 
     boolean hasReceiver() {
       return !(member instanceof Constructor) && !Modifier.isStatic(member.getModifiers());
@@ -36,30 +43,30 @@ final class Members {
   }
 
   final Class<?> key;
-  private final String home;
-  private final Set<String> open, producers;
+  private final Walks.Wish wish;
   private final Map<String, List<Callable>> known = new HashMap<>();
+  private final Map<String, Callable> statics = new HashMap<>();
 
-  /** `open` has the members that callers use although they are not public. `producers` is as in jvm/fuzzer.hpp. */
-  Members(Class<?> subject, Class<?> key, Set<String> open, Set<String> producers) {
-    home = subject.getPackageName();
+  Members(Walks.Wish wish, Class<?> key) {
+    this.wish = wish;
     this.key = key;
-    this.open = open;
-    this.producers = producers;
   }
 
   static boolean isOfProgram(Class<?> c) {
     return c.getClassLoader() instanceof ProgramLoader && !c.isArray();
   }
 
-  boolean isNameable(Class<?> c) {
-    if (c.isArray()) return isNameable(c.getComponentType());
-    boolean isVisible = Modifier.isPublic(c.getModifiers()) || !Modifier.isPrivate(c.getModifiers()) && c.getPackageName().equals(home);
-    return isVisible && c.getCanonicalName() != null && (c.getEnclosingClass() == null || isNameable(c.getEnclosingClass()));
+  /** A caller can have a variable of this type. */
+  boolean has(Class<?> type) {
+    return wish.members.containsKey(nameOf(type));
+  }
+
+  private static String nameOf(Class<?> type) {
+    return type.getName().replace('.', '/');
   }
 
   static String nameOf(Class<?> owner, Member m) {
-    String name = owner.getName().replace('.', '/') + "." + (m instanceof Constructor ? "<init>" : m.getName());
+    String name = nameOf(owner) + "." + (m instanceof Constructor ? "<init>" : m.getName());
     if (!(m instanceof Executable code)) return name;
     return name + MethodType.methodType(m instanceof Method method ? method.getReturnType() : void.class, code.getParameterTypes()).descriptorString();
   }
@@ -73,30 +80,24 @@ final class Members {
     return all;
   }
 
-  Callable callable(Typed owner, Member m) {
-    Callable c = new Callable();
-    c.name = nameOf(owner.raw, m);
-    c.member = m;
-    c.owner = owner;
-    c.result = m instanceof Constructor ? owner : owner.resolve(m instanceof Field f ? f.getGenericType() : ((Method) m).getGenericReturnType(), key);
-    if (m instanceof Executable code)
-      for (Type type : code.getGenericParameterTypes()) c.parameters.add(owner.resolve(type, key));
-    return c;
-  }
-
-  private List<Callable> usable(Typed type) {
+  /** Finds the members with these names. Type arguments can give two of them one signature, and a call then runs the more specific. */
+  private List<Callable> named(Typed type, Set<String> names) {
     Map<String, Callable> all = new TreeMap<>();
     for (Member m : declaredBy(type.raw)) {
-      if (m.isSynthetic() || LEFT_OUT.contains(m.getName()) || m.getDeclaringClass() == Object.class) continue;
-      if (!Modifier.isPublic(m.getModifiers()) && !open.contains(nameOf(type.raw, m))) continue;
-      Callable c = callable(type, m);
+      if (m.isSynthetic() || !names.contains(nameOf(type.raw, m))) continue;
+      Callable c = new Callable(type, m, key);
       List<String> erased = new ArrayList<>();
-      for (Typed parameter : c.parameters) erased.add(isNameable(parameter.raw) ? parameter.raw.getName() : null);
-      String signature = m.getName() + (m instanceof Field ? "" : erased);
-      Callable other = all.get(signature);
-      if (!erased.contains(null) && (other == null || other.member.getDeclaringClass().isAssignableFrom(m.getDeclaringClass()))) all.put(signature, c);
+      for (Typed parameter : c.parameters) erased.add(parameter.raw.getName());
+      all.merge(m.getName() + (m instanceof Field ? "" : erased), c,
+          (first, later) -> first.member.getDeclaringClass().isAssignableFrom(m.getDeclaringClass()) ? later : first);
     }
-    return new ArrayList<>(all.values());
+    List<Callable> sorted = new ArrayList<>(all.values());
+    sorted.replaceAll(c -> c.hasReceiver() ? c : statics.computeIfAbsent(type + c.name, unused -> c));
+    return sorted;
+  }
+
+  private List<Callable> of(Typed type) {
+    return named(type, wish.members.getOrDefault(nameOf(type.raw), Set.of()));
   }
 
   /** Returns the instance members of a declared type, without the defaults of the JDK that the object's class inherits. */
@@ -105,58 +106,48 @@ final class Members {
       Set<String> overridden = new HashSet<>();
       for (Method m : actual.getMethods())
         if (!m.isDefault() || isOfProgram(m.getDeclaringClass())) overridden.add(m.getName() + m.getParameterCount());
-      List<Callable> all = usable(type);
+      List<Callable> all = of(type);
       all.removeIf(c -> !c.hasReceiver() || c.member instanceof Method m && m.isDefault() && !overridden.contains(m.getName() + m.getParameterCount()));
       return all;
     });
   }
 
-  /** Returns the constructors, static methods and constants of a class of the program. */
-  List<Callable> staticsOf(Typed type) {
-    return known.computeIfAbsent(type.toString(), unused -> {
-      Class<?> of = type.raw;
-      boolean hasNew = !Modifier.isAbstract(of.getModifiers()) && (of.getEnclosingClass() == null || Modifier.isStatic(of.getModifiers()));
-      List<Callable> all = isNameable(of) ? usable(type) : new ArrayList<>();
-      all.removeIf(c -> c.hasReceiver() || c.member.getDeclaringClass() != of || (c.member instanceof Constructor ? !hasNew : of.isEnum() && c.member instanceof Method));
+  /** Returns the constructors, static methods and constants of the walked class. */
+  List<Callable> staticsOf(Typed subject) {
+    return known.computeIfAbsent(subject.toString(), unused -> {
+      List<Callable> all = of(subject);
+      all.removeIf(Callable::hasReceiver);
       return all;
     });
   }
 
-  /** Returns the static members of a class, and of the classes around and inside it, that yield the type. Failing that, returns those of other files. */
+  /** Returns the producers whose type arguments fit. A walk prefers those of the type's own nest. */
   List<Callable> producers(Typed type) {
-    List<Callable> all = known.get("new " + type);
-    if (all != null) return all;
-    Map<String, Typed> owners = new TreeMap<>();
-    for (Class<?> c : type.raw.getNestMembers()) owners.put(c.getName(), Typed.of(c, key));
-    if (!type.arguments.isEmpty()) owners.put(type.raw.getName(), type);
-    all = yielding(type, owners);
-    if (all.isEmpty()) all = yielding(type, ownersElsewhere(type.raw));
-    known.put("new " + type, all);
-    return all;
+    return known.computeIfAbsent("new " + type, unused -> {
+      Set<String> names = wish.producers.getOrDefault(nameOf(type.raw), Set.of());
+      Map<String, Class<?>> near = new TreeMap<>(), far = new TreeMap<>();
+      for (String name : names)
+        try {
+          Class<?> owner = Class.forName(name.substring(0, name.indexOf('.')).replace('/', '.'), false, type.raw.getClassLoader());
+          (owner.getNestHost() == type.raw.getNestHost() ? near : far).put(owner.getName(), owner);
+        } catch (ClassNotFoundException | LinkageError unusable) {
+          continue;
+        }
+      List<Callable> all = fitting(type, near.values(), names);
+      return all.isEmpty() ? fitting(type, far.values(), names) : all;
+    });
   }
 
-  private List<Callable> yielding(Typed type, Map<String, Typed> owners) {
+  private List<Callable> fitting(Typed type, Iterable<Class<?>> owners, Set<String> names) {
     List<Callable> all = new ArrayList<>();
-    for (Typed owner : owners.values())
-      for (Callable c : staticsOf(owner))
-        if (c.result.fits(type, key)) all.add(c);
-    return all;
-  }
-
-  private Map<String, Typed> ownersElsewhere(Class<?> type) {
-    String prefix = type.getName().replace('.', '/') + " ";
-    Map<String, Typed> owners = new TreeMap<>();
-    for (String line : producers) {
-      if (!line.startsWith(prefix)) continue;
+    for (Class<?> owner : owners)
       try {
-        Class<?> owner = Class.forName(line.substring(prefix.length()).replace('/', '.'), false, type.getClassLoader());
-        owner.getMethods();
-        owners.put(owner.getName(), Typed.of(owner, key));
-      } catch (ClassNotFoundException | LinkageError unusable) {
+        for (Callable c : named(owner == type.raw && !type.arguments.isEmpty() ? type : Typed.of(owner, key), names))
+          if (c.result.fits(type, key)) all.add(c);
+      } catch (LinkageError unusable) {
         continue;
       }
-    }
-    return owners;
+    return all;
   }
 
   /** Returns the only abstract method of an interface, or null. */

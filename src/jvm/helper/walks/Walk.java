@@ -98,7 +98,7 @@ final class Walk {
     for (Held other : held)
       if (other.object == object) return;
     Typed type = call.callable.result;
-    if (!members.isNameable(type.raw)) return;
+    if (!members.has(type.raw)) return;
     Held one = new Held();
     one.call = call;
     one.object = object;
@@ -163,7 +163,7 @@ final class Walk {
 
   private Members.Callable ofJdk(Class<?> owner, String name) {
     try {
-      return members.callable(new Typed(owner, List.of()), name.isEmpty() ? owner.getConstructor() : owner.getMethod(name));
+      return new Members.Callable(new Typed(owner, List.of()), name.isEmpty() ? owner.getConstructor() : owner.getMethod(name), members.key);
     } catch (NoSuchMethodException e) {
       throw new IllegalStateException(e);
     }
@@ -184,7 +184,7 @@ final class Walk {
   private Term lambda(Typed type, int depth) {
     Method m = Members.isOfProgram(type.raw) || type.raw.isAnnotationPresent(FunctionalInterface.class) ? Members.functionOf(type.raw) : null;
     if (m == null) return null;
-    Members.Callable c = members.callable(type, m);
+    Members.Callable c = new Members.Callable(type, m, members.key);
     char first = c.parameters.isEmpty() ? 0 : kindOf(c.parameters.get(0).raw);
     if (c.result.raw == void.class) {
       Term list = call(ofJdk(ArrayList.class, ""), null, depth);

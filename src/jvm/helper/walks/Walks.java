@@ -4,8 +4,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 
@@ -17,11 +19,12 @@ abstract class Walks implements Fuzzer.Job {
 
   /** What jvm/fuzzer.cpp sends beside the aim. */
   static final class Wish {
-    /** The members that callers use although they are not public, and the names that the aim is about. */
-    final Set<String> open = new HashSet<>(), names = new HashSet<>();
+    /** By type, as in callers/members.hpp. */
+    final Map<String, Set<String>> members = new HashMap<>(), producers = new HashMap<>();
+    /** The names that the aim is about. */
+    final Set<String> names = new HashSet<>();
     /** The classes whose writes count, beside the measured one. */
     final Set<String> watched = new HashSet<>();
-    final Set<String> producers = new HashSet<>();
     final List<URL> before = new ArrayList<>(), after = new ArrayList<>();
     final List<Object> constants = new ArrayList<>();
     final Restrictions restrictions = new Restrictions();
@@ -76,7 +79,7 @@ abstract class Walks implements Fuzzer.Job {
     kept.clear();
     if (subject == null) {
       subject = version.type("L" + of + ";");
-      for (Class<?> key : List.of(Integer.class, String.class)) members.add(new Members(subject, key, wish.open, wish.producers));
+      for (Class<?> key : List.of(Integer.class, String.class)) members.add(new Members(wish, key));
     }
     for (boolean goesOn = true; goesOn && Version.work < most && !isStopped && !isSaturated; number++) {
       if (number % WALKS_OF_DOMAIN == 0) domain = new Domain(random, wish.constants, hasOrdinaryValues(), wish.mayPassNull);
