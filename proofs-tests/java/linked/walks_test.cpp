@@ -178,6 +178,23 @@ TEST_F(Walks, ATestNoticesThatOneCallOfASetterIsDropped) {
                    1, "AssertionError"));
 }
 
+TEST_F(Walks, TestgenCallsAnOwnThrowARefusalAsScanCallsItNoBug) {
+  folder_.write("S.java", R"(public class S {
+  private int size;
+  public void add() { size = 1; }
+  public int first() { if (size == 0) throw new java.util.NoSuchElementException(); return 7; }
+  public int part() { return 6 / size; }
+})");
+  for (const std::string how : {"", " --no-run", " --replay off"}) {
+    const ToolRun made = run("bounded testgen S.java" + how);
+    EXPECT_TRUE(ends(made, 0, "S.first: 2 tests, 1 of them of refusals;")) << how;
+    EXPECT_TRUE(ends(made, 0, "S.part: 2 tests, 1 of them of defects")) << how;
+  }
+  const ToolRun scanned = run("bounded scan S.java");
+  EXPECT_TRUE(ends(scanned, 10, "S.java:5: bug"));
+  EXPECT_FALSE(says(scanned, "S.java:4: bug"));
+}
+
 TEST_F(Walks, RepeatACallPastAConstantOfTheCode) {
   versions(R"(public class S {
   private int size, pages;

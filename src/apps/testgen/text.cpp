@@ -10,6 +10,7 @@
 #include <heapsum/report/describe.hpp>
 
 #include "calls/call_tests.hpp"
+#include "refusals.hpp"
 
 namespace heapsum::testgen {
 
@@ -53,12 +54,33 @@ std::string counted(std::size_t n, const std::string& what) {
   return fmt::format("{} {}{}", n, what, n == 1 ? "" : what.ends_with("ch") ? "es" : "s");
 }
 
-void write_method(const MethodTests& m, Cover cover, std::ostream& out) {
+/// The tests of one method, by how they end.
+struct Tally {
+  std::size_t tests = 0, defects = 0, refusals = 0;
+
+  void add(bool throws, bool is_refused) {
+    ++tests;
+    if (throws) ++(is_refused ? refusals : defects);
+  }
+  void add(const programs::Target& target, const MethodTests& m) {
+    for (const Test& t : m.tests) add(t.is_defect(), is_refusal(target, t));
+  }
+  [[nodiscard]] std::string of_throwing() const {
+    std::string text = defects == 0 ? "" : fmt::format(", {} of them of defects", defects);
+    if (refusals > 0)
+      text += fmt::format(", {}{} of refusals", refusals, defects == 0 ? " of them" : "");
+    return text;
+  }
+};
+
+void write_method(const programs::Target& target, const MethodTests& m, Cover cover,
+                  std::ostream& out) {
   std::set<Branch> covered;
   for (const Test& t : m.tests) covered.insert(t.ran.branches.begin(), t.ran.branches.end());
-  const auto defects = std::ranges::count_if(m.tests, [](const Test& t) { return t.is_defect(); });
+  Tally tally;
+  tally.add(target, m);
   fmt::print(out, "{}: {}", m.entry, counted(m.tests.size(), "test"));
-  if (defects > 0 && cover != Cover::defects) fmt::print(out, ", {} of them of defects", defects);
+  if (cover != Cover::defects || tally.refusals > 0) out << tally.of_throwing();
   if (cover != Cover::defects)
     fmt::print(out, "; {} of {} taken", covered.size(),
                counted(m.feasible.size(), "feasible branch"));
@@ -123,21 +145,20 @@ class MeasuredText {
 
   void write_methods(std::ostream& out) const {
     for (const programs::Entry& entry : calls_.entries) {
-      std::vector<bool> throws;  // by test
+      Tally tally;
       for (const CallTest& t : calls_.tests)
-        if (t.entry == entry) throws.push_back(t.is_defect);
+        if (t.entry == entry)
+          tally.add(t.is_defect, t.is_defect && is_refusal(*targets_.java, t.goals));
       const MethodTests* paths = paths_of(entry);
-      if (paths == nullptr && throws.empty()) continue;
+      if (paths == nullptr && tally.tests == 0) continue;
       if (paths != nullptr)
-        for (const Test& t : paths->tests) throws.push_back(t.is_defect());
-      fmt::print(out, "{}: {}", entry.shown(), counted(throws.size(), "test"));
-      if (const auto n = std::count(throws.begin(), throws.end(), true); n > 0)
-        fmt::print(out, ", {} of them of defects", n);
+        tally.add(targets_.methods[static_cast<std::size_t>(paths - methods_.data())], *paths);
+      fmt::print(out, "{}: {}{}", entry.shown(), counted(tally.tests, "test"), tally.of_throwing());
       const std::vector<calls::Branch> all = calls_.branches.behind({calls::goal_of(entry)});
       if (!all.empty())
         fmt::print(out, "; {} of {} taken", taken(all, met_), counted(all.size(), "branch"));
       fmt::print(out, "\n");
-      if (paths == nullptr || (taken(all, met_) == all.size() && !throws.empty())) continue;
+      if (paths == nullptr || (taken(all, met_) == all.size() && tally.tests > 0)) continue;
       for (const auto* lines : {&paths->reasons, &paths->unconfirmed})
         for (const std::string& line : *lines) fmt::print(out, "  - {}\n", line);
     }
@@ -214,7 +235,8 @@ void write_text(const programs::Targets& targets, const std::vector<MethodTests>
   if (calls != nullptr)
     MeasuredText(targets, methods, *calls).write_methods(out);
   else
-    for (const MethodTests& m : methods) write_method(m, settings.cover, out);
+    for (std::size_t m = 0; m < methods.size(); ++m)
+      write_method(targets.methods[m], methods[m], settings.cover, out);
   for (const programs::LeftOut& m : targets.left_out)
     fmt::print(out, "{}: no test\n  - {}\n", m.entry, m.why);
   fmt::print(out, "\n");
