@@ -26,10 +26,8 @@ RESULTS, REFUSALS = (0, 5, 10), (1, 2)
 # A finding gives exit code 10 even after a crash, so the messages count too.
 CRASH = re.compile(r"^.*(internal error|crashed with|was ended by signal|Sanitizer|runtime error:|the run did not stop).*$",
                    re.MULTILINE)
-# Processor seconds of heapsum, without JVMs, as docs/reference/limits.md allows them.
-SECONDS_OF_MILLION, SECONDS_OF_SETUP = 30, 300
-# Analysing this library takes minutes for some of its classes, which is too long for a sample.
-LARGE_LIBRARY = "com.google."
+# Processor seconds of heapsum, without JVMs, with little work. docs/reference/limits.md has the limit for users.
+SECONDS_OF_MILLION, SECONDS_OF_SETUP = 30, 60
 HANG_FACTOR = 10  # for the time of the clock, which includes JVMs and a busy machine
 
 
@@ -95,8 +93,7 @@ def trials_of(args: argparse.Namespace) -> list[Trial]:
     trials = [trial for trial in trials if re.search(args.only, trial.name)]
     if args.sample is None:
         return trials
-    brief = [trial for trial in trials if not trial.subject.name.startswith(LARGE_LIBRARY)]
-    return random.Random(args.sample).sample(brief, min(args.runs, len(brief)))
+    return random.Random(args.sample).sample(trials, min(args.runs, len(trials)))
 
 
 def main() -> int:
