@@ -88,6 +88,7 @@ class Collector {
   }
 
   std::string taken(const ClassFile& through, const Method& m) {
+    if (m.name == "<init>") meet(through.name);
     meet_types_in(m.signature.value_or(m.descriptor));
     return fmt::format("{}.{}{}", through.name, m.name, m.descriptor);
   }

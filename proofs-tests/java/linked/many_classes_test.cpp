@@ -58,7 +58,7 @@ TEST_F(ManyClasses, FieldsThatCallersFillShareOneWalkOfThePointsToGraph) {
 
 TEST_F(ManyClasses, ThatASmallMaxWorkLeavesOutOfTheInputRuleOutAPass) {
   compiled(
-      "public class T { private Object held;"
+      "public class T { private Object held; public void put(Object o) { held = o; }"
       " public boolean isEmpty() { return held == null; }" +
       repeated("static class C{0} {{}} public void put{0}() {{ held = new C{0}(); }}", 250) + "}");
   const std::string check = "heapsum check classes --entry T.isEmpty --max-work ";
@@ -110,6 +110,7 @@ TEST_F(ManyClasses, ACallerGetsTheMembersOfEachTypeThatItCanNameAndNoHelper) {
   EXPECT_TRUE(all.of_types.at("java/util/Iterator").contains("java/util/Iterator.hasNext()Z"));
   EXPECT_FALSE(all.of_types.contains("T$Hidden"));
   EXPECT_EQ(all.producers.at("Rule"), Names{"Twice.<init>()V"});
+  EXPECT_EQ(all.of_types.at("Twice"), Names{"Twice.step()I"});
   EXPECT_FALSE(all.producers.contains("T$Handle"));
   EXPECT_FALSE(all.is_cut);
 }
