@@ -42,7 +42,8 @@ class Trial:
 
     def words(self, work: int) -> list[str]:
         paths = {version: str(Path(version, self.subject.path)) for version in ("old", "new")}
-        return [*(word.format(**paths) for word in COMMANDS[self.command].split()), *self.subject.options,
+        options = () if self.command == "equiv" else self.subject.options  # it finds the edited class itself
+        return [*(word.format(**paths) for word in COMMANDS[self.command].split()), *options,
                 "-j", "1", "--max-work", str(work)]
 
 
@@ -65,7 +66,7 @@ def fault_of(trial: Trial, code: int | None, output: str) -> str:
         return "it ignores --max-work"
     if crash := CRASH.search(output):
         return crash[0]
-    if code in RESULTS or (code in REFUSALS and not trial.subject.must_be_read):
+    if code in RESULTS or (code in REFUSALS and not trial.subject.must_be_read and "there is no option" not in output):
         return ""
     return f"exit code {code}: {output.partition(chr(10))[0]}"
 
