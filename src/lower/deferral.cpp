@@ -67,7 +67,9 @@ bool Deferral::is_deferred(const Job& job) {
   was_near_needed_ =
       is_near_needed_[job.id.index()] && near_needed_ + size <= *demand_.extent.instructions;
   std::size_t& used = was_near_needed_ ? near_needed_ : near_entry_;
-  if (size <= kTiny || used + size <= *demand_.extent.instructions) {
+  const bool is_free =
+      size <= kTiny && (!counts_tiny_ || classfile::is_of_the_runtime(job.place.owner->name));
+  if (is_free || used + size <= *demand_.extent.instructions) {
     used += size;
     return false;
   }

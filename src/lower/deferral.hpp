@@ -17,6 +17,8 @@ class Deferral {
   Deferral(const Demand& demand, const syntax::Program& program)
       : demand_(demand), program_(program) {}
 
+  /// In a large library, each tiny method brings in further classes and their tiny methods, without an end.
+  void count_tiny_methods() { counts_tiny_ = true; }
   /// If it returns true, the next expression of the program must be the job's body.
   bool is_deferred(const Job& job);
   Deferred take() { return std::move(deferred_); }
@@ -27,7 +29,8 @@ class Deferral {
   Deferred deferred_{};
   std::size_t near_entry_ = 0, near_needed_ = 0;  // instructions that were lowered
   std::vector<bool> is_near_needed_{};            // by method
-  bool was_near_needed_ = false;                  // the last job, whose callees come next
+  bool counts_tiny_ = false;      // of the program; those of the JDK are always lowered
+  bool was_near_needed_ = false;  // the last job, whose callees come next
 };
 
 }  // namespace heapsum::lower

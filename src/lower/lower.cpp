@@ -209,6 +209,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
     assumed.push_back(world.entry.asked(place.value(), parts(invariant).of));
   }
   Deferral deferral(demand, world.program);
+  if (wish.has_few_input_classes) deferral.count_tiny_methods();
   wish.is_deferred = [&](const Job& job) {
     // A comparison has to know each edit that the entry can reach.
     if (wish.compares_versions && !classfile::is_of_the_runtime(job.place.owner->name))
