@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "names.hpp"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <span>
+
+#include <fmt/format.h>
+
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/jml/weave.hpp>
+
+#include "members.hpp"
+
+namespace heapsum::drivers {
+
+namespace {
+
+using enum Effect;
+
+// The table of names. Case does not matter.
+constexpr auto kOfListOrSet = std::to_array<Meaning>({
+    {"add",
+     "add insert push put addElement addItem addValue addNode insertElement insertItem "
+     "insertValue insertNode insertKey",
+     "E", '*', inserts},
+    {"offer", "offer enqueue", "E", '*', inserts},
+    {"addFirst",
+     "addFirst addFront addHead addToFront addToHead addToStart addAtHead addAtFront "
+     "addAtStart addAtBeginning insertFirst insertFront insertHead insertAtHead "
+     "insertAtFront insertAtFirst insertAtStart insertAtBeginning offerFirst pushFront "
+     "pushFirst pushLeft prepend",
+     "E", '*', inserts},
+    {"addLast",
+     "addLast addBack addRear addTail addEnd addToBack addToRear addToTail addToEnd "
+     "addAtTail addAtEnd insertLast insertBack insertRear insertTail insertEnd "
+     "insertAtTail insertAtBack insertAtLast insertAtEnd offerLast pushBack pushLast "
+     "pushRight append",
+     "E", '*', inserts},
+    {"addAt",
+     "add insert addAt insertAt addAtIndex insertAtIndex addAtPosition insertAtPosition "
+     "insertNth insertElementAt",
+     "IE", '*', inserts},
+    {"addAt",
+     "add insert addAt insertAt addAtIndex insertAtIndex addAtPosition insertAtPosition "
+     "insertNth insertElementAt",
+     "EI", '*', inserts},
+    {"setAt", "set setAt replace update setElementAt", "IE", '*', reorders},
+    {"reverse", "reverse", "", '-', reorders},
+    {"poll", "pop poll dequeue remove delete extract", "", '*', removes},
+    {"removeFirst",
+     "removeFirst removeFront removeHead removeFromFront removeFromHead deleteFirst "
+     "deleteFront deleteHead deleteAtHead pollFirst popFirst popFront popLeft",
+     "", '*', removes},
+    {"removeLast",
+     "removeLast removeBack removeRear removeTail removeEnd removeFromBack "
+     "removeFromTail removeFromEnd deleteLast deleteBack deleteRear deleteTail "
+     "deleteEnd deleteAtTail deleteAtEnd pollLast popLast popBack popRight",
+     "", '*', removes},
+    {"removeAt",
+     "remove delete removeAt deleteAt removeIndex removeAtIndex deleteAtIndex "
+     "removeByIndex deleteByIndex removeAtPosition deleteAtPosition deleteNth "
+     "removeElementAt",
+     "I", '*', removes},
+    {"remove",
+     "remove delete erase removeElement removeItem removeValue removeByValue removeKey "
+     "deleteElement deleteItem deleteValue deleteByValue deleteKey",
+     "E", '*', removes},
+    {"peek", "peek top element", "", 'E', shows_elements},
+    {"getFirst", "getFirst getFront first front peekFirst peekFront firstElement", "", 'E',
+     shows_elements},
+    {"getLast", "getLast getBack getRear last back rear peekLast peekBack peekRear lastElement", "",
+     'E', shows_elements},
+    {"getAt", "get getAt elementAt getElement getNth", "I", 'E', shows_elements},
+    {"contains", "contains has exists includes member isMember search find lookup", "E", 'Z',
+     shows_elements},
+    {"find", "find search lookup get", "E", 'E', shows_elements},
+    {"indexOf", "indexOf", "E", 'N', shows_elements},
+    {"lastIndexOf", "lastIndexOf", "E", 'N', shows_elements},
+    {"toArray", "iterator toArray toList", "", 'C', shows_elements},
+});
+
+constexpr auto kOfMap = std::to_array<Meaning>({
+    {"put", "put insert add set", "EV", '*', inserts},
+    {"removeKey", "remove delete erase removeKey deleteKey", "E", '*', removes},
+    {"get", "get getValue find search lookup", "E", 'V', shows_elements},
+    {"contains", "containsKey hasKey contains has exists", "E", 'Z', shows_elements},
+    {"containsValue", "containsValue hasValue", "V", 'Z', shows_elements},
+    {"toArray", "keys keySet getKeys", "", 'C', shows_elements},
+    {"values", "values getValues", "", 'C', shows_elements},
+});
+
+constexpr auto kOfBoth = std::to_array<Meaning>({
+    {"clear", "clear makeEmpty removeAll", "", '*', removes},
+    {"removeMin", "removeMin deleteMin delMin extractMin pollMin popMin", "", '*', removes},
+    {"removeMax", "removeMax deleteMax delMax extractMax pollMax popMax", "", '*', removes},
+    {"min", "min minimum findMin getMin peekMin minKey firstKey", "", 'E', shows_elements},
+    {"max", "max maximum findMax getMax peekMax maxKey lastKey", "", 'E', shows_elements},
+    {"floor", "floor floorKey", "E", 'E', shows_elements},
+    {"ceiling", "ceiling ceilingKey", "E", 'E', shows_elements},
+    {"size", "size getSize length getLength count getCount", "", 'N', counts},
+    {"isEmpty", "isEmpty empty", "", 'Z', counts},
+    {"isFull", "isFull full", "", 'Z', counts},
+});
+
+// Words in the name of a class.
+constexpr std::string_view kInexact = "Bloom Filter Sketch Random Weak Soft Identity Expir Multi",
+                           kList = "List Vector Deque Sequence", kUnordered = "Bag Set Hash Pool",
+                           kHeap = "Heap Priority PQ", kTree = "Tree BST",
+                           kMap = "Map Table Dict Hash Search BST AVL";
+
+bool any_word(std::string_view words, const auto& fits) {
+  for (std::size_t at = 0; at < words.size();) {
+    const std::size_t end = std::min(words.find(' ', at), words.size());
+    if (fits(words.substr(at, end - at))) return true;
+    at = end + 1;
+  }
+  return false;
+}
+
+bool is_name_of(const Meaning& row, std::string_view method) {
+  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
+  return any_word(row.names, [&](std::string_view name) {
+    return std::ranges::equal(name, method, {}, lower, lower);
+  });
+}
+
+bool is_int(const ValueType& type) { return type.descriptor() == "I"; }
+
+/// Returns the class of the values that the law passes for a type; empty if it has none.
+std::string_view class_of_values(const ValueType& type) {
+  if (type.dimensions > 0) return {};
+  if (type.name == classfile::kString) return classfile::kString;
+  if (type.name == "J" || type.name == "java/lang/Long") return "java/lang/Long";
+  const bool takes_integer =
+      any_word("I java/lang/Integer java/lang/Number java/lang/Comparable java/lang/Object",
+               [&](std::string_view name) { return name == type.name; });
+  return takes_integer ? "java/lang/Integer" : "";
+}
+
+/// An int beside generic elements is an index.
+bool holds(const ValueType& type, const ValueType& element) {
+  if (type.descriptor() == ValueType{}.descriptor()) return true;
+  return class_of_values(type) == class_of_values(element) &&
+         (!type.is_primitive || element.is_primitive || element.name == class_of_values(element)) &&
+         (!type.is_primitive || !element.is_variable);
+}
+
+class Matcher {
+ public:
+  Matcher(Api& api, const classfile::ClassFile& c, const std::vector<std::string>& excluded)
+      : api_(api), c_(c), name_(c.name.substr(c.name.find_last_of("/$") + 1)) {
+    std::set<std::string> seen;
+    for (const auto& [owner, m] : api.methods(c)) {
+      has_contracts_ |= m->name.ends_with(jml::kContract);
+      if (!m->code || m->flags.is_static() || m->flags.is_synthetic() ||
+          !seen.insert(
+                   fmt::format("{}{}", m->name, m->descriptor.substr(0, m->descriptor.find(')'))))
+               .second ||
+          !api.is_open(c, *m, package_of(c.name)) || (owner != &c && !m->flags.is_public()))
+        continue;
+      if (m->name == "<init>") {
+        if (owner == &c) constructors_.push_back(m);
+      } else if (std::ranges::count(excluded, m->name) == 0) {
+        open_.push_back({owner, m, {}});
+      }
+    }
+  }
+
+  /// The preconditions of a contract may rule out the calls of the law.
+  std::optional<Container> container() && {
+    if (has_contracts_ || is_named(kInexact) || !find_types()) return {};
+    for (NamedMethod one : open_) {
+      add_meanings(one, found_.value ? std::span<const Meaning>(kOfMap) : kOfListOrSet);
+      add_meanings(one, kOfBoth);
+      drop_positions(one.meanings);
+      if (!one.meanings.empty()) found_.methods.push_back(std::move(one));
+    }
+    for (const classfile::Method* m : constructors_)
+      if (builds_empty(*m)) found_.constructors.push_back(m);
+    const bool shows = found_.value ? has("get") : has(shows_elements) || has("poll");
+    if (!has(inserts) || !shows || found_.constructors.empty()) return {};
+    return std::move(found_);
+  }
+
+ private:
+  [[nodiscard]] bool is_named(std::string_view words) const {
+    return any_word(words, [&](std::string_view word) { return name_.find(word) != name_.npos; });
+  }
+
+  [[nodiscard]] bool has(std::string_view word) const {
+    return std::ranges::any_of(found_.methods,
+                               [&](const NamedMethod& m) { return m.meanings[0]->word == word; });
+  }
+
+  [[nodiscard]] bool has(Effect effect) const {
+    return std::ranges::any_of(
+        found_.methods, [&](const NamedMethod& m) { return m.meanings[0]->effect == effect; });
+  }
+
+  TypeBindings bindings(const NamedMethod& m) {
+    return bindings_in(api_, {std::string(c_.name)}, *m.owner);
+  }
+
+  /// Returns the parameters of the methods that a row with such parameters may take for insertions.
+  std::vector<std::vector<ValueType>> insertions(std::span<const Meaning> rows,
+                                                 std::string_view parameters) {
+    std::vector<std::vector<ValueType>> all;
+    for (const NamedMethod& m : open_)
+      for (const Meaning& row : rows)
+        if (row.effect == inserts && row.parameters == parameters &&
+            m.method->type->parameters.size() == parameters.size() &&
+            is_name_of(row, m.method->name)) {
+          std::vector<ValueType> types = parameter_types(*m.owner, *m.method, bindings(m));
+          if (std::ranges::none_of(types, &std::string_view::empty, class_of_values) &&
+              (row.word != "put" || may_put(*m.method, types[0])))
+            all.push_back(std::move(types));
+        }
+    return all;
+  }
+
+  /// `add(int, int)` also adds an edge to a graph, or a number to a sum.
+  [[nodiscard]] bool may_put(const classfile::Method& m, const ValueType& key) const {
+    return m.name == "put" || key.is_variable || is_named(kMap);
+  }
+
+  /// A class that inserts values of several types, such as a builder of strings, is not a container.
+  bool find_types() {
+    auto all = insertions(kOfListOrSet, "E");
+    if (all.empty()) all = insertions(kOfMap, "EV");
+    if (all.empty())
+      for (const auto& types : insertions(kOfListOrSet, "IE"))
+        if (is_int(types[0]) && (is_named(kList) || !types[1].is_primitive))
+          all.push_back({types[1]});
+    if (all.empty()) return false;
+    found_.element = all[0][0];
+    if (all[0].size() == 2) found_.value = all[0][1];
+    return std::ranges::all_of(all, [&](const std::vector<ValueType>& types) {
+      return std::ranges::equal(types, all[0], {}, &ValueType::descriptor, &ValueType::descriptor);
+    });
+  }
+
+  bool fits(char letter, const ValueType& type) {
+    const auto is_a = [&](const char* above) {
+      return !type.is_primitive && api_.hierarchy().is_below(type.name, above);
+    };
+    switch (letter) {
+      case 'E': return holds(type, found_.element);
+      case 'V': return holds(type, found_.value.value_or(ValueType{}));
+      case 'I': return is_int(type);
+      case 'N': return is_int(type) || type.descriptor() == "J";
+      case 'Z': return type.descriptor() == "Z";
+      case 'C':
+        return type.dimensions == 1 || is_a("java/lang/Iterable") || is_a("java/util/Iterator");
+      default: return letter == '*';
+    }
+  }
+
+  void add_meanings(NamedMethod& to, std::span<const Meaning> rows) {
+    const classfile::Method& m = *to.method;
+    for (const Meaning& row : rows) {
+      if (!is_name_of(row, m.name)) continue;
+      const auto fit = [&](char letter, const ValueType& type) { return fits(letter, type); };
+      const bool fits_result = m.type->returns
+                                   ? fits(row.result, result_type(*to.owner, m, bindings(to)))
+                                   : row.result == '*' || row.result == '-';
+      if (fits_result &&
+          std::ranges::equal(row.parameters, parameter_types(*to.owner, m, bindings(to)), fit))
+        to.meanings.push_back(&row);
+    }
+    // `int search(int)` may as well return a position, or 1 for true.
+    if (!to.meanings.empty() && to.meanings[0]->word == "find" && is_int(found_.element))
+      to.meanings.clear();
+  }
+
+  /// The positions in a heap or a bag are those of its array, and a tree has none.
+  void drop_positions(std::vector<const Meaning*>& meanings) const {
+    if (is_named(kList)) return;
+    const auto has_index = [](const Meaning* row) {
+      return row->word.ends_with("At") || row->word.ends_with("ndexOf");
+    };
+    const auto has_end = [](const Meaning* row) {
+      return row->effect != inserts &&
+             any_word("poll peek removeFirst removeLast getFirst getLast reverse",
+                      [&](std::string_view word) { return word == row->word; });
+    };
+    if (is_named(kHeap) && std::ranges::any_of(meanings, has_index)) meanings.clear();
+    if (is_named(kTree) || is_named(kUnordered)) std::erase_if(meanings, has_index);
+    if (is_named(kUnordered)) std::erase_if(meanings, has_end);
+  }
+
+  /// An int may also be the first element, which only a count can show.
+  [[nodiscard]] bool builds_empty(const classfile::Method& constructor) const {
+    return std::ranges::all_of(constructor.type->parameters, [&](const classfile::FieldType& p) {
+      const ValueType type = erased_type(p);
+      if (is_int(type))
+        return has("size") || has("isEmpty") || !holds(type, found_.element) || found_.value;
+      return type.dimensions == 0 && (type.name == kComparator || (type.name == "java/lang/Class" &&
+                                                                   found_.element.is_variable));
+    });
+  }
+
+  Api& api_;
+  const classfile::ClassFile& c_;
+  const std::string_view name_;
+  std::vector<NamedMethod> open_{};
+  std::vector<const classfile::Method*> constructors_{};
+  bool has_contracts_ = false;
+  Container found_{};
+};
+
+}  // namespace
+
+std::optional<Container> container_of(Api& api, const classfile::ClassFile& c,
+                                      const std::vector<std::string>& excluded) {
+  for (const char* type :
+       {"java/util/Collection", "java/util/Map", "java/lang/CharSequence", "java/lang/Appendable"})
+    if (api.hierarchy().is_below(std::string(c.name), type)) return {};
+  if (c.flags.is_abstract() || c.flags.is_interface()) return {};
+  return Matcher(api, c, excluded).container();
+}
+
+}  // namespace heapsum::drivers
