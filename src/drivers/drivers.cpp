@@ -36,6 +36,7 @@ std::string driver_class(const DriverWish& wish) {
   if (wish.is_test) all += fmt::format(" test {}", wish.has_null);
   if (wish.has_long_arrays) all += " long";
   if (wish.law) all += fmt::format(" {} {}", name_of(*wish.law), wish.constant);
+  for (const std::string& name : wish.excluded) all += " -" + name;
   for (const auto& [slot, draw] : wish.given) {
     all += fmt::format(" {}={}", slot, draw.bits);
     for (const char16_t unit : draw.units) all += fmt::format(",{}", unsigned{unit});

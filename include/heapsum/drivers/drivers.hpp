@@ -34,7 +34,7 @@ enum class Values : std::uint8_t {
 };
 
 /// laws.hpp describes them.
-enum class Law : std::uint8_t { hash, symmetry, order, alias, copy, collection };
+enum class Law : std::uint8_t { hash, symmetry, order, alias, copy, collection, container };
 
 struct DriverWish {
   std::string owner, method;  // "p/C" and "m(I)V"
@@ -52,6 +52,7 @@ struct DriverWish {
   bool has_type_arguments = false;  // in the text, which javac may refuse; the code is the same
   std::optional<Law> law{};         // the driver tests it, and throws a kBrokenLaw if it is broken
   std::string constant{};           // the static field with the comparator that the law is about
+  std::vector<std::string> excluded{};  // the names of methods that the container law must not call
 };
 
 /// The part that a statement has in a test.

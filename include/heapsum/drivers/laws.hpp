@@ -21,7 +21,8 @@ struct LawCase {
   std::string owner{}, method{};  // "p/C" and "m(I)V"
   std::string constant{};         // as in DriverWish; the method is then the class initializer
   std::string declared_in{};
-  std::uint32_t line = 0;  // the first of the method
+  std::uint32_t line = 0;               // the first of the method
+  std::vector<std::string> excluded{};  // as in DriverWish
 
   /// Returns the name of the method or the constant.
   [[nodiscard]] std::string member() const;
@@ -48,7 +49,7 @@ struct LawProof {
   bool has_parts = false;  // the objects are taken to have all their parts, and to share none
   bool has_cache = false;  // hashCode writes a field, which a symbolic object may have wrong
 };
-/// Returns none for the laws of copies and collections.
+/// Returns none for the laws of copies, collections and containers.
 std::vector<LawProof> proofs_of(Api& api, const LawCase& law);
 
 }  // namespace heapsum::drivers

@@ -7,6 +7,18 @@ namespace heapsum::scan {
 
 namespace {
 
+/// The container law says what disagrees, and then what it assumed, a line each. A message arrives with Java's escapes.
+std::vector<std::string> lines_of(std::string_view message) {
+  constexpr std::string_view kBreak = "\\n";
+  std::vector<std::string> all;
+  for (std::size_t at = 0; at < message.size();) {
+    const std::size_t end = std::min(message.find(kBreak, at), message.size());
+    all.emplace_back(message.substr(at, end - at));
+    at = end + kBreak.size();
+  }
+  return all;
+}
+
 class LawSearch {
  public:
   LawSearch(const ConcreteContext& context, const Search& search, const check::Attempt& attempt)
@@ -94,6 +106,7 @@ class LawSearch {
     report::Defect d;
     d.label = report::Label::broken_law;
     d.values = {run.message};
+    if (wish.law == drivers::Law::container) d.values = lines_of(run.message);
     d.is_on_jvm = true;
     d.replayed_on = "a Java virtual machine";
     d.scenario.statements = driver.value().java(run.draws, drivers::Notation::statements);

@@ -93,7 +93,9 @@ void add_laws(const programs::Project& project, const Settings& settings, caller
     Group& group = group_for(project, name, access, groups);
     if (wants_only_laws(settings)) group.methods.clear();
     for (drivers::LawCase& law : drivers::law_cases(*group.api, name, selection))
-      if (project.has(law.declared_in)) group.laws.push_back(std::move(law));
+      if (project.has(law.declared_in) &&
+          (law.law != drivers::Law::container || settings.passes != Passes::symbolic))
+        group.laws.push_back(std::move(law));
   }
 }
 

@@ -181,6 +181,9 @@ class Scan {
     // Most methods whose premise no calls have met write to no operand.
     if (m.law->law == drivers::Law::alias && !m.shown.is_called && m.samples.count > 2)
       return false;
+    // Only a JVM runs this law. Its runs are long, and its elements are never null.
+    if (m.law->law == drivers::Law::container)
+      return is_concrete() && step_.pass == 0 && !round().has_null;
     return is_concrete() ||
            (round().input == Input::built && round().takes == Takes::unsettled && step_.pass == 0);
   }
@@ -334,6 +337,7 @@ class Scan {
       goal.wish.method = m.law->method;
       goal.wish.law = m.law->law;
       goal.wish.constant = m.law->constant;
+      goal.wish.excluded = m.law->excluded;
       for (const auto& [subject, failed] : m.broken) goal.broken.insert(subject);
     }
     if (round().input == Input::symbolic) goal.extent = m.extent;

@@ -5,7 +5,7 @@ public final class BrokenLaw extends java.lang.Error implements java.util.functi
   private static final long serialVersionUID = 1;
   private final String format;
   private final transient Object[] values;
-  private String subject = "";
+  private String subject = "", notes = "";
 
   BrokenLaw(String format, Object... values) {
     this.format = format;
@@ -18,6 +18,11 @@ public final class BrokenLaw extends java.lang.Error implements java.util.functi
     return this;
   }
 
+  /** Adds a line to the message. */
+  void note(String line) {
+    notes += "\n" + line;
+  }
+
   /** Returns that name to a fuzzer, which cannot name this class. */
   @Override public String get() {
     return subject;
@@ -26,7 +31,7 @@ public final class BrokenLaw extends java.lang.Error implements java.util.functi
   @Override public String getMessage() {
     Object[] texts = new Object[values.length];
     for (int i = 0; i < texts.length; i++) texts[i] = shown(values[i]);
-    return String.format(format, texts);
+    return String.format(format, texts) + notes;
   }
 
   private static String shown(Object value) {

@@ -16,10 +16,13 @@ public final class Deviations {
     java.lang.reflect.Method method;
     Object[] arguments;
     java.util.List<Object> before;
+    /** The call as the class got it. */
+    String shownName;
+    Object[] shownArguments;
 
     String text() {
-      String all = BrokenLaw.textOf(arguments);
-      return name + "(" + all.substring(1, all.length() - 1) + ")";
+      String all = BrokenLaw.textOf(shownArguments);
+      return shownName + "(" + all.substring(1, all.length() - 1) + ")";
     }
 
     boolean inserts() { return name.matches("(add|offer|put|push|set|replace).*"); }
@@ -59,9 +62,9 @@ public final class Deviations {
   Call begin(String path, java.lang.reflect.Method method, Object[] arguments, java.util.List<Object> before) {
     Call call = new Call();
     call.path = path;
-    call.name = call.subject = method.getName();
+    call.name = call.shownName = call.subject = method.getName();
     call.method = method;
-    call.arguments = arguments;
+    call.arguments = call.shownArguments = arguments;
     call.before = before;
     Class<?>[] parameters = method.getParameterTypes();
     for (int i = 0; i < arguments.length && !call.name.equals("equals"); i++)

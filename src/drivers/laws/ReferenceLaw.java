@@ -27,6 +27,13 @@ public final class ReferenceLaw implements java.lang.reflect.InvocationHandler {
     if (!hasExpectedContents()) throw leave();
   }
 
+  private ReferenceLaw(Object reference, Deviations deviations) {
+    actual = expected = reference;
+    whole = view = this;
+    path = origin = "";
+    this.deviations = deviations;
+  }
+
   private ReferenceLaw(ReferenceLaw parent, String call, Object actual, Object expected) {
     this.actual = actual;
     this.expected = expected;
@@ -56,6 +63,11 @@ public final class ReferenceLaw implements java.lang.reflect.InvocationHandler {
   /** Returns an object of this interface that stands for the collection and its reference. */
   public static <T> T beside(Class<T> type, T all) {
     return type.cast(new ReferenceLaw(type, all).proxy(type));
+  }
+
+  /** Compares a call that has had this result, on a class that shows its contents only by further calls. */
+  static void follow(Object reference, Deviations deviations, Deviations.Call call, Object result) throws IllegalAccessException {
+    new ReferenceLaw(reference, deviations).follow(call, result, null);
   }
 
   public static java.util.function.Predicate<Object> among(java.util.Collection<?> elements) {
@@ -98,7 +110,7 @@ public final class ReferenceLaw implements java.lang.reflect.InvocationHandler {
   }
 
   private boolean hasExpectedContents() {
-    return deviations.areAlike(contents(), CollectionLaw.contents(expected));
+    return actual == expected || deviations.areAlike(contents(), CollectionLaw.contents(expected));
   }
 
   /** Returns this view or the whole collection, if its contents are not those of the reference. */
@@ -130,15 +142,19 @@ public final class ReferenceLaw implements java.lang.reflect.InvocationHandler {
     Object[] arguments = given == null ? new Object[0] : given;
     if (name.equals("equals")) arguments = new Object[] {expected};  // the caller passes the proxy
     Deviations.Call call = deviations.begin(path, method, arguments, view == this ? CollectionLaw.contents(expected) : null);
-    boolean isOfHead = deviations.isOfHead(call);
-    Object head = isOfHead ? ((java.util.Queue<?>) actual).peek() : null;
-    Object result = outcome(actual, method, arguments);
+    Object head = deviations.isOfHead(call) ? ((java.util.Queue<?>) actual).peek() : null;
+    return follow(call, outcome(actual, method, arguments), head);
+  }
+
+  /** Makes the call on the reference, and compares. Returns what the caller of a proxy gets. */
+  private Object follow(Deviations.Call call, Object result, Object head) throws IllegalAccessException {
+    java.lang.reflect.Method method = call.method;
     if (Deviations.isRefusal(call, result)) {
       if (view != this || differing() != null) throw leave();
       return nothing(method.getReturnType());
     }
     if (expected instanceof AnyOrder) ((AnyOrder) expected).wanted = CollectionLaw.fixed(result);
-    Object right = isOfHead ? deviations.headOf((java.util.Queue<Object>) expected, call, head) : outcome(expected, method, arguments);
+    Object right = deviations.isOfHead(call) ? deviations.headOf((java.util.Queue<Object>) expected, call, head) : outcome(expected, method, call.arguments);
     if (right instanceof RuntimeException && !(result instanceof RuntimeException) && !Deviations.isRequired(right)) throw leave();
     if (isView(method, right) && result != null && !(result instanceof RuntimeException)) return viewOf(call, result, right);
     compare(call, shown(result), shown(right));
@@ -179,7 +195,7 @@ public final class ReferenceLaw implements java.lang.reflect.InvocationHandler {
   }
 
   /** Returns the result or the exception. Each call gets arrays of its own. */
-  private static Object outcome(Object on, java.lang.reflect.Method method, Object[] arguments) throws IllegalAccessException {
+  static Object outcome(Object on, java.lang.reflect.Method method, Object[] arguments) throws IllegalAccessException {
     Object[] own = arguments.clone();
     for (int i = 0; i < own.length; i++) if (own[i] instanceof Object[]) own[i] = ((Object[]) own[i]).clone();
     try {

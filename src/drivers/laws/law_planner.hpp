@@ -4,6 +4,7 @@
 
 #include "members.hpp"
 #include "method_planner.hpp"
+#include "names.hpp"
 
 namespace heapsum::drivers {
 
@@ -68,6 +69,18 @@ class LawPlanner {
   bool add_call(const Compared& on, const classfile::Method& m);
   Value argument_of(const Compared& on, const classfile::Method& m, std::size_t n);
   Value element(const ValueType& type);
+
+  // containers.cpp
+  Value container();
+  /// Builds a container, and assigns its law to a slot. The capacity is 0 if it takes none.
+  bool add_empty(const Container& container, const classfile::Method& constructor,
+                 std::size_t capacity, std::size_t law);
+  void add_named_steps(const Container& container, const Expression& law);
+  /// `kind` is an action or a repetition.
+  void add_named_step(const Container& container, const Expression& law,
+                      const std::vector<const NamedMethod*>& methods, Statement::Kind kind);
+  /// Returns a boxed number or a word.
+  Expression plain_value(const ValueType& type);
 
   // states.cpp
   Expression access(const std::string& type, const Accessor& member, const Values& arguments = {});

@@ -105,10 +105,12 @@ constexpr auto kOfBoth = std::to_array<Meaning>({
 });
 
 // Words in the name of a class.
-constexpr std::string_view kInexact = "Bloom Filter Sketch Random Weak Soft Identity Expir Multi",
-                           kList = "List Vector Deque Sequence", kUnordered = "Bag Set Hash Pool",
-                           kHeap = "Heap Priority PQ", kTree = "Tree BST",
-                           kMap = "Map Table Dict Hash Search BST AVL";
+constexpr std::string_view kInexactWords =
+                               "Bloom Filter Sketch Random Weak Soft Identity Expir Multi",
+                           kListWords = "List Vector Deque Sequence",
+                           kUnorderedWords = "Bag Set Hash Pool", kHeapWords = "Heap Priority PQ",
+                           kTreeWords = "Tree BST",
+                           kMapWords = "Map Table Dict Hash Search BST AVL";
 
 bool any_word(std::string_view words, const auto& fits) {
   for (std::size_t at = 0; at < words.size();) {
@@ -170,7 +172,7 @@ class Matcher {
 
   /// The preconditions of a contract may rule out the calls of the law.
   std::optional<Container> container() && {
-    if (has_contracts_ || is_named(kInexact) || !find_types()) return {};
+    if (has_contracts_ || is_named(kInexactWords) || !find_types()) return {};
     for (NamedMethod one : open_) {
       add_meanings(one, found_.value ? std::span<const Meaning>(kOfMap) : kOfListOrSet);
       add_meanings(one, kOfBoth);
@@ -179,7 +181,11 @@ class Matcher {
     }
     for (const classfile::Method* m : constructors_)
       if (builds_empty(*m)) found_.constructors.push_back(m);
-    const bool shows = found_.value ? has("get") : has(shows_elements) || has("poll");
+    const bool takes = std::ranges::any_of(found_.methods, [](const NamedMethod& m) {
+      return m.meanings[0]->effect == removes && m.meanings[0]->parameters.empty() &&
+             m.meanings[0]->word != "clear";
+    });
+    const bool shows = found_.value ? has("get") : has(shows_elements) || takes;
     if (!has(inserts) || !shows || found_.constructors.empty()) return {};
     return std::move(found_);
   }
@@ -222,7 +228,7 @@ class Matcher {
 
   /// `add(int, int)` also adds an edge to a graph, or a number to a sum.
   [[nodiscard]] bool may_put(const classfile::Method& m, const ValueType& key) const {
-    return m.name == "put" || key.is_variable || is_named(kMap);
+    return m.name == "put" || key.is_variable || is_named(kMapWords);
   }
 
   /// A class that inserts values of several types, such as a builder of strings, is not a container.
@@ -231,7 +237,7 @@ class Matcher {
     if (all.empty()) all = insertions(kOfMap, "EV");
     if (all.empty())
       for (const auto& types : insertions(kOfListOrSet, "IE"))
-        if (is_int(types[0]) && (is_named(kList) || !types[1].is_primitive))
+        if (is_int(types[0]) && (is_named(kListWords) || !types[1].is_primitive))
           all.push_back({types[1]});
     if (all.empty()) return false;
     found_.element = all[0][0];
@@ -276,7 +282,7 @@ class Matcher {
 
   /// The positions in a heap or a bag are those of its array, and a tree has none.
   void drop_positions(std::vector<const Meaning*>& meanings) const {
-    if (is_named(kList)) return;
+    if (is_named(kListWords)) return;
     const auto has_index = [](const Meaning* row) {
       return row->word.ends_with("At") || row->word.ends_with("ndexOf");
     };
@@ -285,9 +291,9 @@ class Matcher {
              any_word("poll peek removeFirst removeLast getFirst getLast reverse",
                       [&](std::string_view word) { return word == row->word; });
     };
-    if (is_named(kHeap) && std::ranges::any_of(meanings, has_index)) meanings.clear();
-    if (is_named(kTree) || is_named(kUnordered)) std::erase_if(meanings, has_index);
-    if (is_named(kUnordered)) std::erase_if(meanings, has_end);
+    if (is_named(kHeapWords) && std::ranges::any_of(meanings, has_index)) meanings.clear();
+    if (is_named(kTreeWords) || is_named(kUnorderedWords)) std::erase_if(meanings, has_index);
+    if (is_named(kUnorderedWords)) std::erase_if(meanings, has_end);
   }
 
   /// An int may also be the first element, which only a count can show.

@@ -263,7 +263,8 @@ std::vector<LawProof> proofs_of(Api& api, const LawCase& law) {
       return {order_proof(api, law, "antisymmetric"), order_proof(api, law, "transitive")};
     case Law::alias: return alias_proofs(api, law);
     case Law::copy:
-    case Law::collection: break;
+    case Law::collection:
+    case Law::container: break;
   }
   return {};
 }

@@ -31,7 +31,7 @@ Result<Script, std::string> LawPlanner::script() && {
   if (!tested) return Failure{std::string(kUnobservable)};
   if (wish.calls > 0 && !p_.has_steps_ && (!p_.is_sampled() || wish.is_repeated))
     return Failure{std::string("no call changes its input")};
-  if (wish.law != Law::collection) builder_.end_setup();
+  if (wish.law != Law::collection && wish.law != Law::container) builder_.end_setup();
   builder_.add(Statement::Kind::condition, *tested, 0, Role::tested);
   return builder_.take({});
 }
@@ -44,6 +44,7 @@ LawPlanner::Value LawPlanner::law() {
     case Law::alias: return alias();
     case Law::copy: return copy();
     case Law::collection: return collection();
+    case Law::container: return container();
   }
   return {};
 }

@@ -32,6 +32,14 @@ constexpr auto kLawSources = std::to_array<std::pair<std::string_view, std::stri
 #include <embedded/drivers/laws/CopyLaw.java.inc>
     },
     {
+        "ContainerLaw",
+#include <embedded/drivers/laws/ContainerLaw.java.inc>
+    },
+    {
+        "ContainerConvention",
+#include <embedded/drivers/laws/ContainerConvention.java.inc>
+    },
+    {
         "ReferenceLaw",
 #include <embedded/drivers/laws/ReferenceLaw.java.inc>
     },

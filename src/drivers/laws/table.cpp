@@ -9,6 +9,7 @@
 
 #include "effects.hpp"
 #include "members.hpp"
+#include "names.hpp"
 
 namespace heapsum::drivers {
 
@@ -109,6 +110,9 @@ constexpr auto kLaws = std::to_array<LawRow>({
      writes_with_alias},
     {Law::copy, "copy", "calls on a copy from {0}.{1} leave the original unchanged", is_copy},
     {Law::collection, "collection", "{0}.{2} behaves as in the JDK's collections", is_size},
+    {Law::container, "container",
+     "{0} behaves like the list, set or map that its method names suggest",
+     [](const Candidate&) { return false; }},  // it is about the whole class
 });
 
 const LawRow& row_of(Law law) { return *std::ranges::find(kLaws, law, &LawRow::law); }
@@ -137,6 +141,26 @@ void add_heir_of_collection(Api& api, const classfile::ClassFile& c, std::vector
                      m.code->line_of(0).value_or(0)});
       return;
     }
+}
+
+/// A container has its law at the method that counts its elements, or else at the first that inserts one.
+void add_container(Api& api, const classfile::ClassFile& c, const programs::Selection& selection,
+                   std::vector<LawCase>& all) {
+  std::vector<std::string> excluded;
+  for (const auto& [owner, m] : api.methods(c))
+    if (selection.excludes(c.name, m->name) || selection.excludes(owner->name, m->name))
+      excluded.emplace_back(m->name);
+  const std::optional<Container> container = container_of(api, c, excluded);
+  if (!container) return;
+  const NamedMethod& at = *std::ranges::min_element(container->methods, {}, [](const auto& m) {
+    return std::pair(m.meanings[0]->word != "size", m.meanings[0]->effect != Effect::inserts);
+  });
+  all.push_back({.law = Law::container,
+                 .owner = std::string(c.name),
+                 .method = std::string(at.method->name).append(at.method->descriptor),
+                 .declared_in = std::string(at.owner->name),
+                 .line = at.method->code->line_of(0).value_or(0),
+                 .excluded = std::move(excluded)});
 }
 
 void add_comparator_constants(const classfile::ClassFile& c, std::vector<LawCase>& all) {
@@ -187,6 +211,7 @@ std::vector<LawCase> law_cases(Api& api, const std::string& of_class,
                        m->code->line_of(0).value_or(0)});
   }
   add_heir_of_collection(api, c, all);
+  add_container(api, c, selection, all);
   add_comparator_constants(c, all);
   std::erase_if(all, [&](const LawCase& one) { return !selection.has(one.owner, one.member()); });
   return all;

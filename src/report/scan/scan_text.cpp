@@ -36,7 +36,8 @@ void write_finding(const ScanFinding& finding, const Defect& first_of_group, con
   };
   if (d.scenario.statements.empty()) note("call", d.call);
   if (d.is_of_law())
-    for (const std::string& values : d.values) note("values", values);
+    for (const std::string& values : d.values)
+      note(&values == d.values.data() ? "values" : "meaning", values);
   if (finding.needs_particular_values) note("input", "needs particular values");
   if (d.thrown_at) note("thrown", "at " + shown(*d.thrown_at));
   if (&d != &first_of_group)
