@@ -30,13 +30,13 @@ constexpr auto kOfListOrSet = std::to_array<Meaning>({
      "addFirst addFront addHead addToFront addToHead addToStart addAtHead addAtFront "
      "addAtStart addAtBeginning insertFirst insertFront insertHead insertAtHead "
      "insertAtFront insertAtFirst insertAtStart insertAtBeginning offerFirst pushFront "
-     "pushFirst pushLeft prepend",
+     "pushFirst pushHead pushLeft prepend",
      "E", '*', inserts},
     {"addLast",
      "addLast addBack addRear addTail addEnd addToBack addToRear addToTail addToEnd "
      "addAtTail addAtEnd insertLast insertBack insertRear insertTail insertEnd "
      "insertAtTail insertAtBack insertAtLast insertAtEnd offerLast pushBack pushLast "
-     "pushRight append",
+     "pushTail pushRight append",
      "E", '*', inserts},
     {"addAt",
      "add insert addAt insertAt addAtIndex insertAtIndex addAtPosition insertAtPosition "
@@ -51,12 +51,14 @@ constexpr auto kOfListOrSet = std::to_array<Meaning>({
     {"poll", "pop poll dequeue remove delete extract", "", '*', removes},
     {"removeFirst",
      "removeFirst removeFront removeHead removeFromFront removeFromHead deleteFirst "
-     "deleteFront deleteHead deleteAtHead pollFirst popFirst popFront popLeft",
+     "deleteFront deleteHead deleteAtHead pollFirst popFirst popFront popHead popLeft pullFirst "
+     "takeFirst",
      "", '*', removes},
     {"removeLast",
      "removeLast removeBack removeRear removeTail removeEnd removeFromBack "
      "removeFromTail removeFromEnd deleteLast deleteBack deleteRear deleteTail "
-     "deleteEnd deleteAtTail deleteAtEnd pollLast popLast popBack popRight",
+     "deleteEnd deleteAtTail deleteAtEnd pollLast popLast popBack popTail popRight pullLast "
+     "takeLast",
      "", '*', removes},
     {"removeAt",
      "remove delete removeAt deleteAt removeIndex removeAtIndex deleteAtIndex "
@@ -78,7 +80,7 @@ constexpr auto kOfListOrSet = std::to_array<Meaning>({
     {"find", "find search lookup get", "E", 'E', shows_elements},
     {"indexOf", "indexOf", "E", 'N', shows_elements},
     {"lastIndexOf", "lastIndexOf", "E", 'N', shows_elements},
-    {"toArray", "iterator toArray toList", "", 'C', shows_elements},
+    {"toArray", "iterator toArray toList inOrder inOrderTraversal", "", 'C', shows_elements},
 });
 
 constexpr auto kOfMap = std::to_array<Meaning>({
