@@ -7,6 +7,8 @@ namespace heapsum::scan {
 
 namespace {
 
+constexpr int kFurtherShrinks = 3;
+
 /// The container law says what disagrees, and then what it assumed, a line each. A message arrives with Java's escapes.
 std::vector<std::string> lines_of(std::string_view message) {
   constexpr std::string_view kBreak = "\\n";
@@ -83,9 +85,16 @@ class LawSearch {
   void confirm(drivers::DriverWish wish, const jvm::Draws& draws, Reached& into) {
     wish.values = drivers::Values::drawn;
     const auto driver = with_.drivers.make(wish);
-    const auto least =
-        driver ? with_.fuzzer.shrink(driver.value().classes, draws, {}, attempt_.patience)
-               : std::nullopt;
+    const auto shrunk = [&](const jvm::Draws& from) {
+      return with_.fuzzer.shrink(driver.value().classes, from, {}, attempt_.patience);
+    };
+    auto least = driver ? shrunk(draws) : std::nullopt;
+    // The runs of a container are so long that one request may leave needless calls.
+    for (int n = 0; least && wish.law == drivers::Law::container && n < kFurtherShrinks; ++n) {
+      auto next = shrunk(least->draws);
+      if (!next || next->draws.size() >= least->draws.size()) break;
+      least = std::move(next);
+    }
     if (least && least->exception == drivers::kBrokenLaw &&
         !into.goal.broken.contains(least->subject))
       replay(wish, *least, into);

@@ -59,6 +59,9 @@ public final class ContainerLaw {
 
   /** The constructor got this number. */
   public void mayBeFullAt(int capacity) {
+    Named contains = byMeaning.get("contains");
+    if (contains != null && contains.method.getParameterTypes()[0].isPrimitive() && Boolean.TRUE.equals(make(contains, capacity).outcome))
+      throw leave("the number is an element");
     capacities.add(capacity);
   }
 
