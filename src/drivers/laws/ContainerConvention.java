@@ -183,7 +183,8 @@ public final class ContainerConvention {
   private void insert(String meaning, Object element) {
     String where = meaning.equals("addFirst") ? FIRST : LAST, subject = "?where " + made.named.label;
     if (meaning.equals("offer") && !hasEnds && law.polls <= 1) where = answer(subject, LAST, ASCENDING, DESCENDING);
-    else if (!meaning.matches("add.+") && (hasEnds || has("poll", "peek"))) where = answer(subject, LAST, FIRST, ASCENDING, DESCENDING);
+    else if (!meaning.matches("add.+") && (hasEnds || has("poll", "peek")))
+      where = made.named.label.startsWith("push") ? answer(subject, FIRST, LAST, ASCENDING, DESCENDING) : answer(subject, LAST, FIRST, ASCENDING, DESCENDING);
     if (hasEnds || has("poll", "peek")) meanings.put(made.named.label, where);
     String equal = elements.contains(element) ? answer(EQUAL, AGAIN, IGNORED, "move to its new place") : AGAIN;
     if (equal.equals(IGNORED)) {
