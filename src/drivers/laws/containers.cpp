@@ -49,6 +49,7 @@ std::string meanings_of(Api& api, const std::string& owner, const Container& con
   std::vector<std::string> all;
   for (const NamedMethod& m : container.methods) {
     std::vector<std::string> words;
+    words.reserve(m.meanings.size());
     for (const Meaning* row : m.meanings)
       words.push_back(fmt::format("{}{}", row->word, row->parameters == "EI" ? "Second" : ""));
     all.push_back(fmt::format("{}={}", label_of(api, owner, *m.method), fmt::join(words, "|")));

@@ -194,7 +194,8 @@ class Matcher {
 
  private:
   [[nodiscard]] bool is_named(std::string_view words) const {
-    return any_word(words, [&](std::string_view word) { return name_.find(word) != name_.npos; });
+    return any_word(
+        words, [&](std::string_view word) { return name_.find(word) != std::string_view::npos; });
   }
 
   [[nodiscard]] bool has(std::string_view word) const {
