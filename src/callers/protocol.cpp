@@ -17,11 +17,48 @@ bool is_iterator(classfile::Hierarchy& classes, const std::string& name) {
 IteratorCall iterator_call(const classfile::Method& m) {
   if (m.type->parameters.size() == 1 && m.name == "set") return IteratorCall::replaces;
   if (m.type->parameters.size() == 1 && m.name == "add") return IteratorCall::inserts;
-  if (!m.type->parameters.empty()) return IteratorCall::other;
+  const IteratorCall rest = m.name.starts_with("has") || !ends_iteration(m.name)
+                                ? IteratorCall::query
+                                : IteratorCall::other;
+  if (!m.type->parameters.empty()) return rest;
   if (m.name == "remove") return IteratorCall::removes;
-  return analysis::is_among(m.name, "next nextInt nextLong nextDouble nextElement previous")
-             ? IteratorCall::advances
-             : IteratorCall::other;
+  if (m.name == "previous") return IteratorCall::retreats;
+  if (analysis::is_among(m.name, "next nextInt nextLong nextDouble nextElement"))
+    return IteratorCall::advances;
+  if (m.descriptor == "()Z" && analysis::is_among(m.name, "hasNext hasMoreElements"))
+    return IteratorCall::tests_next;
+  return m.descriptor == "()Z" && m.name == "hasPrevious" ? IteratorCall::tests_previous : rest;
+}
+
+bool IteratorUse::allows(IteratorCall call) const {
+  if (is_move(call)) return call == IteratorCall::advances ? has_next : has_previous;
+  return !needs_element(call) || element != Element::none;
+}
+
+IteratorUse IteratorUse::after(IteratorCall call, End end) const {
+  IteratorUse next = *this;
+  switch (call) {
+    case IteratorCall::query: break;
+    case IteratorCall::tests_next: next.has_next = end.may_be_true; break;
+    case IteratorCall::tests_previous: next.has_previous = end.may_be_true; break;
+    case IteratorCall::advances: return {};
+    case IteratorCall::retreats: return {.has_retreated = true};
+    case IteratorCall::replaces: next.element = std::min(element, Element::replaced); break;
+    case IteratorCall::removes:
+      (has_retreated ? next.has_next : next.has_previous) = false;
+      [[fallthrough]];
+    case IteratorCall::inserts:
+      if (!end.throws) next.element = Element::none;
+      break;
+    case IteratorCall::other:
+      // It may have moved the iterator.
+      if (end.writes) return {};
+  }
+  return next;
+}
+
+bool ends_iteration(std::string_view method) {
+  return !is_listed(method, analysis::JdkMethod::reads);
 }
 
 std::string_view test_before(const classfile::Method& m) {
@@ -38,6 +75,14 @@ bool is_plain_setter(const classfile::ClassFile& c, const classfile::Method& m) 
   };
   return m.code && !m.flags.is_static() && m.name != "<init>" && m.code->instructions.size() > 1 &&
          std::ranges::all_of(m.code->instructions, only_moves);
+}
+
+bool is_plain_getter(const classfile::Method& m) {
+  using classfile::Opcode;
+  return m.code && !m.flags.is_static() && m.type->parameters.empty() &&
+         m.code->instructions.size() == 3 &&
+         family(m.code->instructions[0].opcode) == Opcode::aload &&
+         m.code->instructions[1].opcode == Opcode::getfield;
 }
 
 std::set<std::string> nodes_allocated_by(Api& api, const std::string& owner) {

@@ -2,6 +2,7 @@
 #include <heapsum/callers/structures.hpp>
 
 #include <algorithm>
+#include <functional>
 
 #include <heapsum/analysis/data_flow.hpp>
 #include <heapsum/classfile/bytecode.hpp>
@@ -76,6 +77,13 @@ std::string structure_of(Api& api, const std::string& owner) {
   return structure_of(api, owner.substr(0, cut));
 }
 
+std::string built_structure_of(Api& api, const std::string& owner) {
+  const std::string own = structure_of(api, owner), outer = own.substr(0, own.rfind('$'));
+  const bool is_part = is_linked(api, outer) && !api.hierarchy().is_below(own, outer) &&
+                       !api.find(outer)->flags.is_abstract();
+  return is_part ? structure_of(api, outer) : own;
+}
+
 std::set<std::string> nodes_of(Api& api, const std::string& owner) {
   constexpr std::size_t kMostClasses = 8;
   std::set<std::string> nodes;
@@ -108,6 +116,59 @@ std::optional<classfile::MethodPlace> behind_bridge(classfile::Hierarchy& classe
                : classes.method(of, callee.name, callee.descriptor);
   }
   return place;
+}
+
+bool only_stores_elements(Api& api, const std::string& owner) {
+  const std::string top = classfile::top_level(owner);
+  const std::vector<const ClassFile*> nest = api.nest(top);
+  const std::set<std::string> nodes = nodes_of(api, owner);
+  std::set<std::string_view> passed;
+  for (const ClassFile* c : nest)
+    for (const classfile::Method& m : c->methods)
+      for (const classfile::FieldType& type : m.type->parameters)
+        if (const std::string name(type.class_name);
+            is_accessible(*c, m.flags) && !name.empty() && !is_of_the_runtime(name) &&
+            classfile::top_level(name) != top && !nodes.contains(name) &&
+            function_of(api, name) == nullptr)
+          passed.insert(type.class_name);
+  const auto looks_inside = [&](const ClassFile& c, const classfile::Instruction& i) {
+    using classfile::Opcode;
+    if (i.opcode == Opcode::getfield) return passed.contains(field_of(c, i).owner.name);
+    if (!is_within(i.opcode, Opcode::invokevirtual, Opcode::invokeinterface)) return false;
+    const classfile::MethodRef& m = called(c, i);
+    if (analysis::is_among(m.name, "<init> equals hashCode compareTo toString")) return false;
+    return passed.contains(m.owner.name) ||
+           analysis::is_among(m.name, "currentTimeMillis nanoTime now") ||
+           (m.owner.name == classfile::kString &&
+            !analysis::is_among(m.name, "length isEmpty valueOf format"));
+  };
+  for (const ClassFile* c : nest)
+    for (const classfile::Method& m : c->methods)
+      if (m.code && m.name != "main" && m.name != "toString" &&
+          std::ranges::any_of(m.code->instructions, std::bind_front(looks_inside, std::cref(*c))))
+        return false;
+  return true;
+}
+
+const classfile::Method* function_of(Api& api, const std::string& name) {
+  if (name.empty() || !api.hierarchy().find(name).is_interface()) return nullptr;
+  const classfile::Method* only = nullptr;
+  for (const classfile::Klass* k : api.hierarchy().above_of(name)) {
+    if (k->file == nullptr) continue;
+    for (const classfile::Method& m : k->file->methods) {
+      if (!m.flags.is_abstract() || m.name == "equals") continue;
+      if (only != nullptr) return nullptr;
+      only = &m;
+    }
+  }
+  // Lowered code could not tell it from an overload.
+  for (const classfile::Klass* k : api.hierarchy().above_of(name))
+    if (only != nullptr && k->file != nullptr &&
+        std::ranges::any_of(k->file->methods, [&](const classfile::Method& m) {
+          return &m != only && m.name == only->name && !m.flags.is_bridge();
+        }))
+      return nullptr;
+  return only;
 }
 
 bool is_stateless(Api& api, const ClassFile& c, const classfile::Method& m) {

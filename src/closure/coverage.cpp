@@ -61,7 +61,28 @@ void CodeCoverage::add(const Run& run, ExprId at) {
         .insert({world_.facts(program[call->callee].owner).name, world_.line_of(at)});
 }
 
+bool CodeCoverage::is_new_write(const Run& run, ExprId at) {
+  const syntax::Program& program = world_.program();
+  if (!is_one_of<syntax::WriteField, syntax::WriteElement>(program[at].node)) return false;
+  is_settled_.resize(program.exprs.size());
+  if (is_settled_[at.index()]) return false;
+  const auto* call = std::get_if<PopTo>(run.config.kont.newest_where(
+      [](const semantics::Frame& k) { return std::holds_alternative<PopTo>(k); }));
+  is_settled_[at.index()] = call == nullptr || world_.facts(program[call->callee].owner).is_jdks;
+  return !is_settled_[at.index()] && std::ranges::count(run.new_writes, at) == 0;
+}
+
+void CodeCoverage::settle(const Run& run) {
+  for (const ExprId at : run.new_writes) is_settled_[at.index()] = true;
+}
+
+bool CodeCoverage::has_unseen_writes() const {
+  return std::ranges::any_of(dropped_, [&](ExprId at) { return !is_settled_[at.index()]; });
+}
+
 void CodeCoverage::forget_runs() {
+  dropped_.clear();
+  is_settled_.clear();
   has_run_.clear();
   lines_.clear();
   tests_.clear();
@@ -71,8 +92,9 @@ void CodeCoverage::enter(const Run& run, syntax::MethodId method) {
   const ClassFacts& owner = world_.facts(world_.program()[method].owner);
   const Surface& surface = world_.surface();
   if (owner.is_jdks) return;
-  if (!run.lent.empty() ||
-      (surface.is_trusting() && (owner.is_inside || surface.is_node(owner.name))))
+  if (surface.is_pair()) entered_.insert(method);
+  if (is_watching_ && (!run.lent.empty() || surface.is_pair() ||
+                       (surface.is_trusting() && (owner.is_inside || surface.is_node(owner.name)))))
     watched_[method] |= !run.is_unbounded;
   if (has_recursion_ || !surface.is_trusting()) return;
   int active = 0;
@@ -128,12 +150,24 @@ std::optional<ExprId> CodeCoverage::first_unreached(const syntax::Method& method
   const auto* body = std::get_if<syntax::Blocks>(&program[code].node);
   if (body == nullptr) return {};
   const std::vector<ExprId> returning = returning_parts(program, code);
+  const ClassFacts& owner = world_.facts(method.owner);
+  const bool has_changed = world_.surface().has_changed(owner.name, method.name);
+  if (!has_changed && world_.surface().is_pair() && !owner.is_inside &&
+      !world_.surface().is_node(owner.name))
+    return {};
   for (const syntax::Block& block : body->blocks) {
     if (has(block.body)) continue;
-    for (const ExprId at :
-         closure_of(block.body, [&](ExprId of) { return syntax::children(program[of].node); })) {
+    const std::set<ExprId> parts =
+        closure_of(block.body, [&](ExprId of) { return syntax::children(program[of].node); });
+    const auto asserts = [&](ExprId at) { return is_one_of<syntax::Assert>(program[at].node); };
+    if (has_changed && std::ranges::none_of(parts, asserts)) {
+      const auto operation =
+          std::ranges::find_if(parts, [&](ExprId at) { return world_.line_of(at) != 0; });
+      return operation == parts.end() ? block.body : *operation;
+    }
+    for (const ExprId at : parts) {
       const syntax::Node& node = program[at].node;
-      const Line line{world_.facts(method.owner).name, world_.line_of(at)};
+      const Line line{owner.name, world_.line_of(at)};
       if (is_one_of<syntax::WriteField>(node) ||
           (is_one_of<syntax::Assert>(node) && !tests_.contains(line) && !lines_.contains(line)) ||
           ((can_fail(node) || is_own_sink(at) || is_one_of<syntax::WriteElement>(node)) &&
@@ -144,19 +178,27 @@ std::optional<ExprId> CodeCoverage::first_unreached(const syntax::Method& method
   return {};
 }
 
-std::vector<Obstacle> CodeCoverage::unreached() const {
+std::vector<Obstacle> CodeCoverage::unreached(std::set<std::string>* excluded) const {
   std::vector<Obstacle> all;
   for (const auto& [id, is_bounded] : watched_) {
     // No larger state changes the paths of such calls, so what they leave out is dead code.
     if (!is_bounded && !are_all_bounded_) continue;
     const syntax::Method& m = world_.program()[id];
-    if (const auto at = first_unreached(m);
-        at && lower::role_by_name(m.name) != lower::MethodRole::initialiser)
-      all.push_back({Rule::only_size_cuts,
-                     fmt::format("line {} in {}.{}", world_.line_of(*at),
-                                 drivers::short_name(world_.facts(m.owner).name),
-                                 lower::stem_of_name(m.name)),
-                     "has code that never ran"});
+    const auto at = first_unreached(m);
+    if (!at || lower::role_by_name(m.name) == lower::MethodRole::initialiser) continue;
+    const std::string& owner = world_.facts(m.owner).name;
+    const bool is_constructor = lower::may_be_lowered_as("<init>", m.name);
+    const std::string_view method = is_constructor ? "<init>" : lower::stem_of_name(m.name);
+    const std::string name =
+        without_twins(fmt::format("{}.{}", drivers::short_name(owner), method));
+    std::string_view version;
+    if (world_.surface().is_pair()) version = is_twin(owner) ? "the new " : "the old ";
+    if (!world_.surface().excludes(owner, method))
+      all.push_back(
+          {Rule::only_size_cuts, fmt::format("line {} in {}{}", world_.line_of(*at), version, name),
+           "has code that never ran", nullptr, is_constructor ? fmt::format("'{}'", name) : name});
+    else if (excluded != nullptr)
+      excluded->insert(name);
   }
   return all;
 }

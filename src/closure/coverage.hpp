@@ -17,6 +17,16 @@ class CodeCoverage {
   void add(const Run& run, ExprId at);
   /// The run begins the body of the method.
   void enter(const Run& run, syntax::MethodId method);
+  /// The expression is a write of the program that has led to no state within the bound yet.
+  bool is_new_write(const Run& run, ExprId at);
+  /// The run has led to such a state.
+  void settle(const Run& run);
+  /// The state after the run is too large.
+  void drop(const Run& run) { dropped_.insert(run.new_writes.begin(), run.new_writes.end()); }
+  /// Some write has led only to such states, so no call has seen what it did.
+  [[nodiscard]] bool has_unseen_writes() const;
+  /// The code of an excluded member need not run in full.
+  void watch(bool is_on) { is_watching_ = is_on; }
   /// The search starts again, and the code has to run in its new states.
   void forget_runs();
   /// Static state or a cut length limits the paths of a call whatever its operands are.
@@ -24,8 +34,10 @@ class CodeCoverage {
 
   [[nodiscard]] const std::set<Line>& lines() const { return lines_; }
   [[nodiscard]] bool has_recursion() const { return has_recursion_; }
+  [[nodiscard]] const std::set<syntax::MethodId>& entered() const { return entered_; }
   /// Returns such code in the methods that ran with an array or a collection. For --inputs built, all of the structure counts.
-  [[nodiscard]] std::vector<Obstacle> unreached() const;
+  /// In a pair, so does any code of a changed method. The methods that --exclude names go to `excluded` instead.
+  [[nodiscard]] std::vector<Obstacle> unreached(std::set<std::string>* excluded = nullptr) const;
 
  private:
   [[nodiscard]] bool can_fail(const syntax::Node& node) const;
@@ -33,10 +45,12 @@ class CodeCoverage {
   [[nodiscard]] std::optional<ExprId> first_unreached(const syntax::Method& method) const;
 
   World& world_;
-  std::vector<bool> has_run_{};  // by expression
+  std::vector<bool> has_run_{}, is_settled_{};  // by expression
+  std::set<ExprId> dropped_{};
+  std::set<syntax::MethodId> entered_{};
   std::set<Line> lines_{}, tests_{};
   std::map<syntax::MethodId, bool> watched_{};  // whether it ran in a call with bounded operands
-  bool has_recursion_ = false, are_all_bounded_ = false;
+  bool has_recursion_ = false, are_all_bounded_ = false, is_watching_ = true;
 };
 
 }  // namespace heapsum::closure

@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/closure/twins.hpp>
 #include <heapsum/drivers/sequence_driver.hpp>
 
 namespace heapsum::closure {
@@ -69,12 +70,43 @@ std::vector<Obstacle> obstacles_to(const Evidence& found, const classfile::Metho
   return all;
 }
 
-std::string further_bounds(const Evidence& found) {
-  return found.bounds.empty() ? "" : fmt::format(", with {}", fmt::join(found.bounds, "; "));
+std::string further_bounds(const std::set<std::string>& bounds) {
+  return bounds.empty() ? "" : fmt::format(", with {}", fmt::join(bounds, "; "));
 }
 
-std::string bounded_objects(const Evidence& found) {
-  return found.bounded.size() == 1 ? *found.bounded.begin() : "objects of each class";
+std::string bounded_objects(const std::set<std::string>& bounded) {
+  std::set<std::string> names;
+  for (const std::string& name : bounded) names.insert(without_twins(name));
+  if (names.size() == 1) return *names.begin();
+  return names.empty() || names.contains("elements in an array")
+             ? "objects of each class and elements in an array"
+             : "objects of each class";
+}
+
+std::string counts_text(const std::set<std::string>& counters) {
+  return counters.empty()
+             ? ""
+             : fmt::format(", and counts within ±2^30 in {}", fmt::join(counters, " and "));
+}
+
+/// Overloads share their name, and a long list gives way to its length.
+std::string covered_text(const Evidence& found) {
+  constexpr std::size_t kMostNames = 8;
+  const Covered& part = found.covered;
+  std::set<std::string> names;
+  for (const std::string& member : part.members) {
+    const std::string name = member.substr(0, member.find('('));
+    names.insert(name.starts_with("new ") ? name : name.substr(name.rfind('.') + 1));
+  }
+  return fmt::format(
+      "No sequence of these {} of {} members {}{}{}{}: {}.", part.members.size(), found.members,
+      found.is_of_pair ? "differs" : "fails",
+      part.nodes == 1 ? " up to one object of each class and one element in an array"
+      : part.nodes < kNodes || !part.bounded.empty()
+          ? fmt::format(" up to {} {}", part.nodes, bounded_objects(part.bounded))
+          : "",
+      further_bounds(part.bounds), counts_text(part.counters),
+      names.size() > kMostNames ? "-v lists them" : fmt::format("{}", fmt::join(names, ", ")));
 }
 
 std::string closed_text(const Evidence& found, std::size_t failures) {
@@ -85,11 +117,11 @@ std::string closed_text(const Evidence& found, std::size_t failures) {
       "checked.",
       drivers::short_name(found.owner),
       failures == 1 ? "this failure" : fmt::format("these {} failures", failures), found.nodes,
-      bounded_objects(found),
+      found.bounded.empty() ? "objects of each class" : bounded_objects(found.bounded),
       found.counters.empty()
           ? ""
           : fmt::format("counts beyond 2^30 in {}, ", fmt::join(found.counters, " or ")),
-      further_bounds(found));
+      further_bounds(found.bounds));
 }
 
 }  // namespace
@@ -148,14 +180,42 @@ std::vector<Obstacle> Evidence::doubts(const classfile::Method* method) const {
 
 std::string Evidence::claim(const std::string& method) const {
   return fmt::format(
-      "No sequence of public calls fails{}{}{}{}{}.{}", method.empty() ? "" : " in " + method,
+      "No sequence of public calls {}{}{}{}{}{}{}.{}{}", is_of_pair ? "differs" : "fails",
+      method.empty() ? "" : " in " + method,
+      method.empty() && !excluded.empty() ? " outside the excluded members" : "",
       invariants.empty() ? "" : fmt::format(" or breaks {}", fmt::join(invariants, " or ")),
-      bounded.empty() ? "" : fmt::format(" up to {} {}", nodes, bounded_objects(*this)),
-      further_bounds(*this),
-      counters.empty()
+      bounded.empty() ? "" : fmt::format(" up to {} {}", nodes, bounded_objects(bounded)),
+      further_bounds(bounds), counts_text(counters),
+      refused.empty() ? "" : " Some calls are refused.",
+      unfollowed.empty()
           ? ""
-          : fmt::format(", and counts within ±2^30 in {}", fmt::join(counters, " and ")),
-      refused.empty() ? "" : " Some calls are refused.");
+          : fmt::format(" States may be missing, since the search does not follow {}.",
+                        fmt::join(unfollowed, " or ")));
+}
+
+report::StateSearch Evidence::summary(const std::vector<Obstacle>& open) const {
+  report::StateSearch all{classfile::java_name(owner), nodes, states};
+  if (open.empty()) return all;
+  all.unmet = open[0].rule;
+  std::set<std::string> patterns = is_stopped ? costly : std::set<std::string>();
+  // Only the limit on work has no pattern, if any does not.
+  std::size_t without_pattern = 0;
+  for (const Obstacle& one : open) {
+    if (!one.what.empty()) all.left_out.push_back(one.what);
+    all.is_out_of_scope |= one.is_out_of_scope;
+    if (one.pattern.empty())
+      ++without_pattern;
+    else
+      patterns.insert(one.pattern);
+  }
+  if (covered.members.empty()) return all;
+  all.covered = {{covered.members.begin(), covered.members.end()},
+                 members,
+                 covered.nodes,
+                 covered_text(*this)};
+  if (without_pattern <= (is_stopped ? 1U : 0U))
+    all.to_exclude.assign(patterns.begin(), patterns.end());
+  return all;
 }
 
 }  // namespace heapsum::closure

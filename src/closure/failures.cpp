@@ -28,6 +28,18 @@ bool passes_nodes(const Failures::Moves& moves, const Surface& surface) {
   return std::ranges::any_of(moves, has_node);
 }
 
+/// The classes of returned objects bring their own static methods, whose failures are not those of this structure.
+bool uses_owner(const Failures::Moves& moves, const Surface& surface) {
+  const std::string& owner = surface.owner();
+  return std::ranges::any_of(moves, [&](const Move* move) {
+    if (move->member == nullptr) return false;
+    const std::string& of = move->member->callable.name.owner;
+    return classfile::top_level(of) == classfile::top_level(owner) || surface.is_beside(of) ||
+           (!move->member->callable.has_receiver() &&
+            surface.api().hierarchy().is_below(owner, of));
+  });
+}
+
 bool has_elements(const std::vector<drivers::TracedCall>& calls) {
   return std::ranges::any_of(calls, [](const drivers::TracedCall& call) {
     return std::ranges::count(call.callee.operands, kElement, class_in) > 0;
@@ -111,6 +123,7 @@ void Failures::add_broken(const Moves& moves, const Surface& surface) {
 void Failures::note(Reached found, const Moves& moves, const Surface& surface) {
   const Move& call = *moves.back();
   found.is_odd = call.member->is_internal ||
+                 (surface.is_trusting() && !uses_owner(moves, surface)) ||
                  (moves.size() > 1 && moves[moves.size() - 2]->oddity != Oddity::none);
   auto at = std::ranges::find_if(all_, [&](const Tried& t) {
     return t.reached.method == found.method && t.reached.site == found.site &&
@@ -160,7 +173,11 @@ void Failures::tell(Evidence& evidence) {
   evidence.refusals = refusals_;
   const bool may_pass = std::ranges::count(evidence.obstacles, nullptr, &Obstacle::only_for) == 0;
   for (const auto& [key, refused] : refused_) {
-    const auto& [exception, method, ground] = key;
+    const std::string &exception = std::get<0>(key), &method = std::get<1>(key);
+    const callers::Refusal ground = std::get<2>(key);
+    const auto is_it = [&](const std::string& name) { return name.starts_with(method + "("); };
+    if (request_.example && !may_pass && std::ranges::any_of(evidence.covered.members, is_it))
+      evidence.refused.insert({exception, method, std::string(word(ground)), ""});
     if (request_.example && may_pass)
       evidence.refused.insert({exception, method, std::string(word(ground)),
                                refused.calls.empty() ? "" : shown_calls(refused)});

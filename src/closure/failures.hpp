@@ -26,6 +26,9 @@ class Failures {
   /// The last move calls an invariant.
   void add_broken(const Moves& moves, const Surface& surface);
   [[nodiscard]] bool has_bug() const { return has_bug_; }
+  [[nodiscard]] bool has_failed(const classfile::Method* method) const {
+    return std::ranges::any_of(all_, [&](const Tried& t) { return t.reached.method == method; });
+  }
   [[nodiscard]] bool are_suspects_confirmed() const {
     return open_.empty() && !request_.suspects.empty();
   }

@@ -6,12 +6,16 @@ namespace heapsum::closure {
 const Frontier::Found* Frontier::add(State state, const Move& by) {
   auto& [form, alike] = *by_form_.try_emplace(std::move(state.form)).first;
   // An odd state must not hide another, or a bug would be blamed on its odd call.
+  const auto may_hide = [](const Move& a, const Move& b) {
+    return a.oddity <= b.oddity && (a.is_plain || !b.is_plain);
+  };
   for (const std::size_t n : alike)
-    if (state.facts.implies(found_[n].facts) && found_[n].by.oddity <= by.oddity) return nullptr;
+    if (state.facts.implies(found_[n].facts) && may_hide(found_[n].by, by)) return nullptr;
   std::erase_if(alike, [&](std::size_t n) {
     Found& old = found_[n];
-    if (!old.facts.implies(state.facts) || old.by.oddity < by.oddity) return false;
+    if (!old.facts.implies(state.facts) || !may_hide(by, old.by)) return false;
     waiting_.erase({old.rank(), n});
+    plain_.erase({old.size, n});
     old.is_covered = true;
     return true;
   });
@@ -22,9 +26,26 @@ const Frontier::Found* Frontier::add(State state, const Move& by) {
   return &found_.back();
 }
 
-std::optional<std::size_t> Frontier::next() {
+std::optional<Frontier::Turn> Frontier::next(HeadStart of_plain) {
+  constexpr std::uint32_t kSmallRank = 2;
+  using enum Turn::Members;
+  if (has_careless_ && !careless_turns_.empty()) {
+    const std::size_t state = careless_turns_.back();
+    careless_turns_.pop_back();
+    return Turn{state, careless};
+  }
+  if (!plain_.empty() &&
+      (waiting_.empty() || of_plain == HeadStart::over_all ||
+       plain_.begin()->first <= waiting_.begin()->first ||
+       (of_plain == HeadStart::over_larger_states && waiting_.begin()->first > kSmallRank)))
+    return Turn{plain_.extract(plain_.begin()).value().second, plain};
   if (waiting_.empty()) return {};
-  return waiting_.extract(waiting_.begin()).value().second;
+  const std::size_t state = waiting_.extract(waiting_.begin()).value().second;
+  return Turn{state, found_[state].by.is_plain ? others : all};
+}
+
+std::optional<std::uint32_t> Frontier::least_plain() const {
+  return plain_.empty() ? std::nullopt : std::optional(plain_.begin()->first);
 }
 
 bool Frontier::admit_careless() {
@@ -34,10 +55,15 @@ bool Frontier::admit_careless() {
   return true;
 }
 
+void Frontier::owe_careless_turn(std::size_t state) {
+  if (careless_turns_.empty() || careless_turns_.back() != state) careless_turns_.push_back(state);
+}
+
 void Frontier::reopen(std::size_t state) {
   const Found& one = found_[state];
   if (!one.is_covered && (has_careless_ || one.by.oddity != Oddity::careless))
     waiting_.emplace(one.rank(), state);
+  if (!one.is_covered && one.by.is_plain) plain_.emplace(one.size, state);
 }
 
 std::vector<const Move*> Frontier::moves_to(const Move& last) const {
@@ -66,12 +92,15 @@ std::vector<TracedCall> only_needed(std::vector<TracedCall> calls, std::set<std:
 
 }  // namespace
 
-std::vector<TracedCall> calls_of(const std::vector<const Move*>& moves, const Surface& surface) {
+std::vector<TracedCall> calls_of(const std::vector<const Move*>& moves, const Surface& surface,
+                                 std::span<const std::int64_t> values) {
   std::vector<TracedCall> calls;
   std::set<std::size_t> writers;
   std::vector<Operand> held;
-  const auto plain = [](From from) {
-    return Operand{from.kind == From::Kind::any ? Operand::Kind::any : Operand::Kind::null};
+  std::size_t drawn = 0;
+  const auto plain = [&](From from) {
+    if (from.kind != From::Kind::any) return Operand{Operand::Kind::null};
+    return Operand{Operand::Kind::any, 0, drawn < values.size() ? values[drawn++] : 0};
   };
   const auto operand = [&](From from) -> Operand {
     if (from.kind == From::Kind::held) return held.at(from.index);
@@ -91,7 +120,7 @@ std::vector<TracedCall> calls_of(const std::vector<const Move*>& moves, const Su
       calls.push_back({move->test->callable, operands});
     }
     if (const Member* m = move->member) {
-      if (move->writes || move->says_has_next) writers.insert(calls.size());
+      if (move->writes || move->says_yes) writers.insert(calls.size());
       calls.push_back({m->callable, operands, move->throws, !m->invariant.empty()});
     }
     std::ranges::transform(move->kept, std::back_inserter(kept), operand);

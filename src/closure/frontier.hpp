@@ -5,6 +5,7 @@
 #include <deque>
 #include <map>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "state.hpp"
@@ -41,9 +42,12 @@ struct Move {
   bool throws = false, writes = true;
   std::vector<From> kept{};
   bool breaks_protocol = false;  // of an iterator
-  bool says_has_next = false;
+  bool says_yes = false;         // it is the test of an iterator
   bool writes_in_query = false;  // while the caller keeps an iterator
   const Member* test = nullptr;  // of an iterator; it has just returned true
+  std::uint8_t careless_steps = 0,
+               nulls = 0;  // the moves since the first careless one, and those with null
+  bool is_plain = false;   // all calls up to this one are of plain members, on one instance
 };
 
 class Frontier {
@@ -62,10 +66,25 @@ class Frontier {
 
   /// Returns null if an earlier state covers this one. The first state is the start, whose move is ignored.
   const Found* add(State state, const Move& by);
+  /// A state that plain calls have built gets two turns for its careful calls. The careless ones may get one more.
+  struct Turn {
+    enum class Members : std::uint8_t { all, plain, others, careless };
+    std::size_t state;
+    Members members;
+  };
+  /// The turns of other members that those of plain members overtake.
+  enum class HeadStart : std::uint8_t { none, over_larger_states, over_all };
   /// Takes the oldest state of the least rank. Extras multiply the states, so those without them get ahead.
-  std::optional<std::size_t> next();
-  /// Careless states wait until this is called. Returns false if it was called before.
+  std::optional<Turn> next(HeadStart of_plain);
+  /// Returns the least size of a state that waits for its plain members.
+  [[nodiscard]] std::optional<std::uint32_t> least_plain() const;
+  /// Careless states and turns wait until this is called. Returns false if it was called before.
   bool admit_careless();
+  /// The state has left out a careless call.
+  void owe_careless_turn(std::size_t state);
+  [[nodiscard]] bool has_admitted_careless() const { return has_careless_; }
+  /// The turn that was taken last, and was not one of plain members, comes again.
+  void postpone(std::size_t state) { waiting_.emplace(found_[state].rank(), state); }
   /// The state gets another turn.
   void reopen(std::size_t state);
   [[nodiscard]] const Found& operator[](std::size_t state) const { return found_[state]; }
@@ -77,11 +96,15 @@ class Frontier {
   std::map<Form, std::vector<std::size_t>> by_form_{};
   std::deque<Found> found_{};
   std::set<std::pair<std::uint32_t, std::size_t>> waiting_{};  // with their ranks
+  std::set<std::pair<std::uint32_t, std::size_t>> plain_{};    // with their sizes
+  std::vector<std::size_t> careless_turns_{};
   bool has_careless_ = false;
 };
 
-/// Leaves out the calls that neither write nor return an object that a later one uses.
+/// Leaves out the calls that neither write nor return an object that a later one uses. The values are those of the operands
+/// that stand for any.
 std::vector<drivers::TracedCall> calls_of(const std::vector<const Move*>& moves,
-                                          const Surface& surface);
+                                          const Surface& surface,
+                                          std::span<const std::int64_t> values = {});
 
 }  // namespace heapsum::closure

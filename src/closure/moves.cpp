@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The successors of a state: the calls that a caller can make in it, and the objects that the caller can keep.
-#include <heapsum/lower/origin.hpp>
-
 #include "numbers.hpp"
-#include "results.hpp"
 #include "search.hpp"
 #include "throws.hpp"
 
@@ -16,6 +13,10 @@ namespace {
 constexpr task::Work kMostWorkInVain = 100'000;
 /// Careless calls are made in states below this size, so that the code for them runs.
 constexpr std::uint32_t kSizeWithoutCare = 4;
+/// Careless states show no counters, so their number needs another limit.
+constexpr std::uint8_t kMostCarelessSteps = 8;
+/// From this rank on, calls with null wait until some code has not run without them.
+constexpr std::uint32_t kRankWithoutNull = 3;
 
 /// The heaps share each object until it is written.
 bool has_written(const Heap& before, const Heap& after) {
@@ -25,15 +26,6 @@ bool has_written(const Heap& before, const Heap& after) {
 }
 
 bool passes_null(const Move& move) { return std::ranges::any_of(move.operands, &From::has_null); }
-
-bool is_forward_test(const Member& m) {
-  return m.callable.name.descriptor == "()Z" &&
-         analysis::is_among(m.callable.name.name, "hasNext hasMoreElements");
-}
-
-bool is_query(const Member& m) {
-  return is_listed(m.callable.name.name, analysis::JdkMethod::reads);
-}
 
 bool is_on_handle(const Move& move) {
   return std::ranges::any_of(move.operands, [](From from) {
@@ -47,18 +39,29 @@ void Search::enter(std::size_t state) {
   start_ = states_.start_in(*frontier_[state].form, frontier_[state].facts);
 }
 
-void Search::expand(std::size_t state) {
-  enter(state);
-  if (start_.run.obstacle) return found_.obstacles.push_back(*start_.run.obstacle);
-  if (!keeps_invariants(state)) return;
+void Search::expand(Frontier::Turn turn) {
+  using enum Frontier::Turn::Members;
+  const std::size_t state = turn.state;
   const Frontier::Found& from = frontier_[state];
+  enter(state);
+  if (start_.run.obstacle) return note_lost_state(from.by, *start_.run.obstacle);
+  if (!keeps_invariants(state)) return;
   for (const Member& m : surface_.members()) {
-    if (!is_due(m)) continue;
-    for (std::vector<From>& operands : operands_.of(m, start_))
-      if (!from.is_covered && !is_void() && reason_to_stop().empty())
-        call({state, &m, std::move(operands)});
+    if (!is_due(m) || (turn.members == plain && !m.is_plain)) continue;
+    for (std::vector<From>& operands : operands_.of(m, start_)) {
+      // One turn of a costly member must not take the work of the plain ones.
+      if (turn.members != plain && frontier_.least_plain() &&
+          head_start() == Frontier::HeadStart::over_all)
+        return frontier_.postpone(state);
+      Move move{state, &m, std::move(operands)};
+      move.is_plain =
+          from.by.is_plain && m.is_plain && operands_.oddity(m, move.operands) == Oddity::none;
+      if (is_in_turn(move, turn) && !from.is_covered && !is_void() && reason_to_stop().empty())
+        call(std::move(move));
+    }
   }
-  const Move drop{.state = state, .oddity = from.by.oddity};
+  if (turn.members == others || turn.members == careless) return;
+  const Move drop{.state = state, .oddity = from.by.oddity, .is_plain = from.by.is_plain};
   const Location first = start_.held[0], second = start_.held[1], handle = start_.held[kHandle];
   if (!first.is_null()) keep(start_.run, drop, {second, {}, handle});
   if (!second.is_null()) keep(start_.run, drop, {second, first, handle});
@@ -78,7 +81,9 @@ bool Search::keeps_invariants(std::size_t state) {
       found_.invariants.insert(m.invariant);
       if (std::ranges::none_of(paths_of(test), is_broken)) continue;
       shared_.failures.add_broken(frontier_.moves_to(test), surface_);
-      note({Rule::only_size_cuts, "the states that break " + m.invariant, "are unexplored"});
+      note_lost_state(
+          frontier_[state].by,
+          {Rule::only_size_cuts, "the states that break " + m.invariant, "are unexplored"});
       return false;
     }
   }
@@ -86,13 +91,38 @@ bool Search::keeps_invariants(std::size_t state) {
 }
 
 bool Search::is_due(const Member& m) {
-  if (!m.invariant.empty()) return false;
+  if (!is_driven(m) || (m.is_excluded && m.is_observer)) return false;
   if (m.is_observer && !surface_.is_trusting() && !request_.methods.contains(m.method))
     return false;
   if (are_apart_ && !m.callable.has_receiver() &&
       std::ranges::any_of(std::span(start_.held).first(kRoots), &Location::is_object))
     return false;
   return in_vain_[&m] < kMostWorkInVain;
+}
+
+/// Such a call only adds careless states. A call beside an iterator also runs in the state without it, which shows its failures.
+bool Search::may_wait(const Move& move) {
+  const Member& m = *move.member;
+  const Location handle = start_.held[kHandle];
+  if (handle.is_object() &&
+      surface_.is_iterator(world_.facts(start_.run.config.heap[handle].of).name) &&
+      !is_on_handle(move) && m.returns_no_handle && callers::ends_iteration(m.callable.name.name)) {
+    has_iterators_ = true;
+    return true;
+  }
+  return has_nulls_ && frontier_[move.state].rank() >= kRankWithoutNull &&
+         operands_.oddity(m, move.operands) == Oddity::careless;
+}
+
+bool Search::is_in_turn(const Move& move, Frontier::Turn turn) {
+  using enum Frontier::Turn::Members;
+  if (turn.members == careless) return may_wait(move);
+  if (!frontier_.has_admitted_careless() && may_wait(move)) {
+    if (frontier_[move.state].size < kSizeWithoutCare) frontier_.owe_careless_turn(move.state);
+    return false;
+  }
+  has_left_null_ |= turn.members == plain && !move.is_plain;
+  return move.is_plain == (turn.members == plain);
 }
 
 void Search::call(Move move) {
@@ -105,12 +135,9 @@ void Search::call(Move move) {
     careful.test = test;
     make(careful);
   }
-  const bool needs_element =
-      m.protocol == IteratorCall::removes || m.protocol == IteratorCall::replaces;
-  const bool follows_has_next =
-      test != nullptr && is_forward_test(*test) && from.facts.has_next && is_on_handle(move);
-  move.breaks_protocol = (test != nullptr && !follows_has_next) ||
-                         (needs_element && from.facts.lacks_element && is_on_handle(move));
+  const callers::IteratorUse use =
+      is_on_handle(move) ? from.facts.iterator : callers::IteratorUse();
+  move.breaks_protocol = !use.allows(m.protocol) && (test != nullptr || !is_move(m.protocol));
   if (move.breaks_protocol) move.oddity = Oddity::careless;
   has_iterators_ |= move.breaks_protocol;
   make(move);
@@ -128,45 +155,42 @@ void Search::make(const Move& move) {
       if (maker.is_container())
         found_.bounds.insert("new, modifiable arguments of up to two elements");
     }
-  for (const Run& run : paths_of(move))
+  for (Run& run : paths_of(move))
     if (reason_to_stop().empty()) go_on(run, move);
 }
 
-std::optional<ExprId> Search::item_of(const Member& m) const {
-  return world_.item(static_cast<std::size_t>(&m - surface_.members().data()));
-}
-
-/// The test is also a member of its own, which accounts for its other paths.
-std::vector<Run> Search::after_test(ExprId item, const Move& move) {
+/// The test of an iterator is also a member of its own, which accounts for its other paths.
+std::vector<Run> Search::ends_of(const Move& move, const Start& start) {
+  if (move.test == nullptr) return operands_.call(*move.member, move.operands, start);
   std::vector<Run> ends;
-  const auto test = item_of(*move.test);
-  for (Run& asked : test ? operands_.call(*test, move.operands, start_) : std::vector<Run>()) {
-    if (asked.obstacle || asked.config.outcome().kind != semantics::OutcomeKind::returned) continue;
-    const Formula holds = std::get<Formula>(asked.config.outcome().value);
-    if (!world_.may_hold(asked.config.path, holds)) continue;
+  const auto goes_on = [&](Run& asked, const semantics::Outcome& end) {
+    if (end.kind != semantics::OutcomeKind::returned) return false;
+    const Formula holds = std::get<Formula>(end.value);
+    if (!world_.may_hold(asked.config.path, holds)) return false;
     if (!holds.is_constant()) assume(world_, asked, holds);
-    std::ranges::move(operands_.call(item, move.operands, {std::move(asked), start_.held}),
-                      std::back_inserter(ends));
-  }
+    return true;
+  };
+  for (Run& asked : operands_.call(*move.test, move.operands, start))
+    if (!asked.obstacle && goes_on(asked, asked.config.outcome()) &&
+        (!surface_.is_pair() || goes_on(asked, asked.pair.new_end)))
+      std::ranges::move(operands_.call(*move.member, move.operands, {std::move(asked), start.held}),
+                        std::back_inserter(ends));
   return ends;
 }
 
 std::vector<Run> Search::paths_of(const Move& move) {
   const Member& m = *move.member;
-  const auto item = item_of(m);
-  if (!item) {
-    note(m, {Rule::every_writer_runs, {}, "cannot be called by a driver"});
-    return {};
-  }
   found_.called.insert(m.method);
+  paths_.coverage().watch(!m.is_excluded);
   const task::Work before = world_.work();
   std::vector<Run> ends;
   do {
     if (!ends.empty()) enter(move.state);
     if (!reason_to_stop().empty()) return {};
-    ends = move.test != nullptr ? after_test(*item, move)
-                                : operands_.call(*item, move.operands, start_);
+    ends = ends_of(move, start_);
   } while (std::ranges::any_of(ends, [&](Run& run) { return has_new_constants(run); }));
+  if (move.oddity != Oddity::careless && (!m.is_default || !ends.empty())) called_.insert(&m);
+  if (move.is_plain && called_.contains(&m)) called_plainly_.insert(&m);
   for (const Run& run : ends) must_restart_ |= operands_.open(run.looked_into);
   if (must_restart_) return {};
   for (const Run& run : ends)
@@ -178,11 +202,12 @@ std::vector<Run> Search::paths_of(const Move& move) {
 }
 
 void Search::note_obstacle(const Run& run, const Move& move) {
-  if (move.oddity == Oddity::careless) {
-    has_nulls_ |= passes_null(move);
+  if (move.oddity == Oddity::careless || run.has_null_result) {
+    has_nulls_ |= passes_null(move) || run.has_null_result;
     return;
   }
   note(*move.member, run.obstacle.value());
+  if (move.member->is_excluded || surface_.is_pair()) return;
   found_.has_endless_path |= run.is_endless;
   if (run.is_endless && surface_.is_trusting())
     shared_.failures.add_endless(frontier_.moves_to(move), surface_);
@@ -196,10 +221,16 @@ bool Search::has_new_constants(Run& run) {
   return change == Constants::Change::first_use;
 }
 
-void Search::go_on(const Run& run, Move move) {
+void Search::go_on(Run& run, Move move) {
   move.throws = run.config.outcome().kind != semantics::OutcomeKind::returned;
-  if (move.throws && frontier_[move.state].by.oddity != Oddity::careless && !move.breaks_protocol)
+  if (run.has_null_result) move.oddity = Oddity::careless;
+  has_nulls_ |= run.has_null_result;
+  if (surface_.is_pair()) {
+    if (!compare_versions(run, move)) return;
+  } else if (move.throws && frontier_[move.state].by.oddity != Oddity::careless &&
+             !move.breaks_protocol && !run.has_null_result && !move.member->is_excluded) {
     note_throw(run, move);
+  }
   if (!move.throws) only_throwing_[move.member].clear();
   move.writes = has_written(start_.run.config.heap, run.config.heap);
   // No replay gets past a failed assertion, so the state after one must not stand for others.
@@ -210,13 +241,7 @@ void Search::go_on(const Run& run, Move move) {
     has_nulls_ |= move.oddity == Oddity::careless && passes_null(move);
     return;
   }
-  Location result = move.throws ? run.raises.back().thrown.object.location()
-                                : location_of(run.config.outcome().value);
-  if (std::ranges::count(start_.held, result) > 0 ||
-      !leads_inside(world_, constants_, run, start_.held, result,
-                    move.throws ? nullptr : &found_.only_returned) ||
-      !hand_out(run, move, result))
-    result = {};
+  const Location result = kept_result(run, move);
   for (const Location argument : run.lent) {
     Held all = start_.held;
     all.push_back(result);
@@ -224,12 +249,47 @@ void Search::go_on(const Run& run, Move move) {
       note(*move.member,
            {Rule::held_objects_are_state, {}, "shares an array or a collection with its caller"});
   }
-  move.says_has_next =
-      !move.throws && is_on_handle(move) && surface_.is_iterator(move.member->receiver) &&
-      is_forward_test(*move.member) &&
-      world_.may_hold(run.config.path, std::get<Formula>(run.config.outcome().value));
-  if (move.writes || move.says_has_next || !result.is_null())
+  move.says_yes = !move.throws && is_on_handle(move) && is_test(move.member->protocol) &&
+                  world_.may_hold(run.config.path, std::get<Formula>(run.config.outcome().value));
+  if (move.writes || move.says_yes || !result.is_null())
     keep(run, move, {start_.held.begin(), start_.held.begin() + kRoots}, result);
+  else
+    paths_.coverage().settle(run);
+}
+
+Location Search::kept_result(const Run& run, const Move& move) {
+  const Member& m = *move.member;
+  const auto is_inside = [&](Location l) {
+    return leads_inside(world_, constants_, run, start_.held, l,
+                        move.throws || m.is_excluded ? nullptr : &found_.only_returned);
+  };
+  Location result = location_of(run.config.outcome().value);
+  if (move.throws)
+    result =
+        surface_.is_pair() ? run.pair.old_exception : run.raises.back().thrown.object.location();
+  if (std::ranges::count(start_.held, result) > 0) return {};
+  const Location other = location_of(run.pair.new_end.value);
+  // In a pair, the comparison has given a twin to each result that needs further calls.
+  const bool is_compared = surface_.is_pair() && !move.throws && !m.is_excluded;
+  const bool leads_there = is_inside(result) || is_inside(other);
+  if (is_compared ? !run.pair.twins.contains(result) || std::ranges::count(run.lent, result) > 0
+                  : !leads_there)
+    return {};
+  const bool is_instance =
+      result.is_object() && surface_.is_owner(world_.facts(run.config.heap[result].of).name);
+  if (m.is_excluded && (!is_instance || move.throws || m.callable.has_receiver() ||
+                        (surface_.is_pair() && !run.pair.twins.contains(result)))) {
+    found_.unfollowed.insert(m.shown());
+    return {};
+  }
+  if (!m.is_plain && m.callable.has_receiver()) shared_.costly.insert(m.pattern);
+  bool is_kept = hand_out(run, move, result.is_object() ? result : other);
+  if (is_compared) {
+    is_kept &= hand_out(run, move, other);
+    const std::string& name = world_.facts(run.config.heap[result].of).name;
+    must_restart_ |= shared_.held.contains(name) && shared_.held_by_old.insert(name).second;
+  }
+  return is_kept && !is_only_read(run, result, Reach::attached) ? result : Location();
 }
 
 void Search::note_throw(const Run& run, const Move& move) {
@@ -255,12 +315,13 @@ void Search::note_throw(const Run& run, const Move& move) {
          {Rule::failures_are_confirmed,
           {},
           !seen.is_of_careful_iteration ? fmt::format("throws {} without a bad argument", thrown)
-          : move.member->protocol == IteratorCall::advances
+          : is_move(move.member->protocol)
               ? fmt::format("throws {} after {} returned true", thrown,
                             callers::test_before(*move.member->method))
               : fmt::format("gets a {} from its own iterator", thrown)});
   const IteratorCall call = move.member->protocol;
-  if ((call == IteratorCall::removes || call == IteratorCall::replaces) && is_on_handle(move) &&
+  if (needs_element(call) && is_on_handle(move) &&
+      frontier_[move.state].facts.iterator.element == callers::IteratorUse::Element::yielded &&
       thrown == "IllegalStateException" && !blame->is_ignored)
     unless_returning_.emplace(move.member, "throws IllegalStateException although it follows next");
   if (ground && ground != callers::Refusal::declared && seen.by == callers::Throw::By::jdk &&
@@ -274,7 +335,7 @@ void Search::note_throw(const Run& run, const Move& move) {
 
 bool Search::hand_out(const Run& run, const Move& move, Location object) {
   const ClassFacts& of = world_.facts(run.config.heap[object].of);
-  if (move.throws || of.is_jdks || of.is_lambda) {
+  if (move.throws || of.is_lambda || (of.is_jdks && !(of.is_iterator && surface_.is_trusting()))) {
     const std::string holder =
         of.is_lambda ? "a lambda" : "an object of class " + drivers::short_name(of.name);
     note(*move.member, {Rule::held_objects_are_state,
@@ -284,8 +345,20 @@ bool Search::hand_out(const Run& run, const Move& move, Location object) {
   }
   if (shared_.held.contains(of.name)) return true;
   if (!inert_.contains(of.name))
-    (of.is_inside && surface_.is_inert(of.name) ? inert_ : shared_.held).insert(of.name);
+    (of.is_inside && !surface_.is_pair() && surface_.is_inert(of.name) ? inert_ : shared_.held)
+        .insert(of.name);
   return false;
+}
+
+/// Getters cannot fail, so a handle that has only those need not multiply the states.
+bool Search::is_only_read(const Run& run, Location handle, Reach reach) {
+  if (!shows_only_values(world_, run, handle, reach)) return false;
+  for (const Member& m : surface_.members())
+    if (m.receiver == world_.facts(run.config.heap[handle].of).name) {
+      found_.called.insert(m.method);
+      called_.insert(&m);
+    }
+  return true;
 }
 
 void Search::keep(const Run& run, const Move& move, const Held& roots, Location result) {
@@ -302,7 +375,7 @@ void Search::keep(const Run& run, const Move& move, const Held& roots, Location 
       if (roots[0].is_null() || is_attached) continue;
       found_.bounds.insert("two instances");
       add(run, move, {roots[0], handle, roots[kHandle]}, result);
-    } else if (!is_attached) {
+    } else if (!is_attached && !is_only_read(run, handle, Reach::detached)) {
       found_.bounds.insert("one iterator or detached handle");
       add(run, move, {roots[0], roots[1], handle}, result);
     }
@@ -314,68 +387,67 @@ Held Search::add(const Run& run, Move move, Held roots, Location result) {
   roots.push_back(result);
   State state = states_.after(run, roots, bound_);
   Held held = std::move(state.held);
-  follow_iterator(run, held[kHandle], result, move, state.facts);
+  follow_iterators(run, held, result, move, state.facts);
+  const Move& before = frontier_[move.state].by;
+  if (move.oddity == Oddity::careless) {
+    move.careless_steps = static_cast<std::uint8_t>(before.careless_steps + 1);
+    move.nulls = static_cast<std::uint8_t>(before.nulls + (passes_null(move) ? 1 : 0));
+  }
+  move.is_plain &= move.oddity == Oddity::none && held[1].is_null();
   for (const Location l : held) {
     const auto n =
         static_cast<std::size_t>(std::ranges::find(start_.held, l) - start_.held.begin());
     move.kept.push_back(l.is_null() ? From{}
                                     : From{l == result ? From::Kind::result : From::Kind::held, n});
   }
+  // Nulls add nothing to the size of an array, and must not run the code for larger states.
+  if (move.careless_steps > kMostCarelessSteps ||
+      (move.nulls > 0 && state.size + move.nulls > kNodes))
+    return held;
   if (state.size > bound_) {
     const ClassFacts& of = world_.facts(state.largest);
     at_bound_.insert(move.state);
     bounded_.insert(of.name);
     found_.bounded.insert(of.is_array ? "elements in an array"
                                       : drivers::short_name(of.name) + " objects");
-  } else if (!state.flaw.empty()) {
-    note({Rule::only_size_cuts, "a state", std::string(state.flaw)});
+    if (move.oddity != Oddity::careless) paths_.coverage().drop(run);
+    return held;
+  }
+  paths_.coverage().settle(run);
+  if (!state.flaw.empty()) {
+    note_lost_state(move, {Rule::only_size_cuts, "a state", std::string(state.flaw)});
   } else if (const Frontier::Found* added = frontier_.add(std::move(state), move)) {
     has_nulls_ |= move.oddity == Oddity::careless && passes_null(move);
-    if (const auto field = states_.find_counter(*added->form)) note_counter(*field);
+    must_restart_ |= move.oddity != Oddity::careless && states_.find_counters(*added->form);
   }
   return held;
 }
 
-/// A write that is neither an iterator's own nor a query's ends its use. The caller may drop it first, so no careful sequence is lost.
-void Search::follow_iterator(const Run& run, Location handle, Location result, Move& move,
-                             Facts& facts) {
-  if (handle.is_null() || !surface_.is_iterator(world_.facts(run.config.heap[handle].of).name))
-    return;
-  facts.lacks_element = handle == result;
-  if (handle != start_.held[kHandle]) return;
-  facts.lacks_element = frontier_[move.state].facts.lacks_element;
-  facts.has_next = frontier_[move.state].facts.has_next;
-  if (move.member == nullptr) return;
-  if (!is_on_handle(move)) {
-    if (move.writes && !is_query(*move.member)) {
+/// The caller may drop an iterator before a write ends its use, so no careful sequence is lost.
+void Search::follow_iterators(const Run& run, const Held& held, Location result, Move& move,
+                              Facts& facts) {
+  for (std::size_t n = 0; n < kRoots; ++n) {
+    const Location l = held[n];
+    if (l.is_null() || !surface_.is_iterator(world_.facts(run.config.heap[l].of).name)) continue;
+    const bool is_operand = std::ranges::any_of(move.operands, [&](From from) {
+      return from.kind == From::Kind::held && start_.held[from.index] == l;
+    });
+    if (n == kHandle) facts.iterator = use_after(move, l, result);
+    if (move.member == nullptr || is_operand || l == result || !move.writes) continue;
+    move.writes_in_query = true;
+    if (callers::ends_iteration(move.member->callable.name.name)) {
       move.oddity = Oddity::careless;
       has_iterators_ = true;
     }
-    move.writes_in_query = move.writes;
-    return;
   }
-  const IteratorCall call = move.member->protocol;
-  if (is_forward_test(*move.member))
-    facts.has_next = move.says_has_next;
-  else if (call == IteratorCall::other
-               ? move.writes && !is_query(*move.member)
-               : call == IteratorCall::advances || call == IteratorCall::inserts)
-    facts.has_next = false;
-  // Any other method may advance it.
-  if (call == IteratorCall::advances || (call == IteratorCall::other && move.writes &&
-                                         !move.member->callable.name.name.starts_with("has")))
-    facts.lacks_element = false;
-  else if (!move.throws && (call == IteratorCall::removes || call == IteratorCall::inserts))
-    facts.lacks_element = true;
 }
 
-void Search::note_counter(FieldOf field) {
-  must_restart_ = true;
-  const auto [of, slot] = field;
-  found_.counters.insert(
-      world_.facts(of).is_array
-          ? "elements of arrays"
-          : lower::origin_of(world_.program(), world_.names(), of, FieldSlot(slot)).name);
+callers::IteratorUse Search::use_after(const Move& move, Location handle, Location result) const {
+  if (handle == result) return callers::IteratorUse::of_new_iterator();
+  if (handle != start_.held[kHandle]) return {};
+  const callers::IteratorUse before = frontier_[move.state].facts.iterator;
+  if (move.member == nullptr || !is_on_handle(move)) return before;
+  return before.after(move.member->protocol, {move.throws, move.writes, move.says_yes});
 }
 
 }  // namespace heapsum::closure

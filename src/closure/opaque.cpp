@@ -22,13 +22,18 @@ bool is_in_jdk(World& world, const Run& run) {
   return owner == world.program().entry_owner || world.facts(owner).is_jdks;
 }
 
-bool finish_step(Run& run, Value result) {
+}  // namespace
+
+bool OpaqueSteps::finish_step(Run& run, Value result) {
   run.config.kont.pop();
   run.config.yields(std::move(result));
   return true;
 }
 
-}  // namespace
+bool OpaqueSteps::is_leaf(const Run& run, const Value& value) {
+  const Location l = location_of(value);
+  return !l.is_object() || run.is_opaque(l) || class_of(run, l).is_value;
+}
 
 bool OpaqueSteps::take(Run& run, const Value& value) {
   using namespace semantics;
@@ -80,19 +85,34 @@ OpaqueSteps::Callee OpaqueSteps::callee_of(syntax::MethodId id) {
   if (is("toString", 1) && (is_on_object || owner.is_value)) return {Meaning::text, first};
   if (is("toNewString", 1) || is_unary(classfile::kString, "valueOf"))
     return {Meaning::text, first};
+  if (owner.name == classfile::kString && world_.surface().is_trusting()) {
+    if (is("format", 2) || is("formatted", 2)) return {Meaning::format, first};
+    if (is("join", 5)) return {Meaning::join, first};
+  }
   if (is_unary("java/util/HashMap", "hash")) return {Meaning::bin, first};
+  if (is_unary("java/util/HashMap", "shuffled")) return {Meaning::shuffle, first};
   if (is_unary("java/util/HeapsumOrder", "isOpen")) return {Meaning::order, first};
   if (owner.name == "java/util/Random" && world_.surface().is_trusting() && !is_static)
     return {meaning_in_random(m), first};
-  if (!is_on_object) return {Meaning::other, first};
-  if (is("equals", 2)) return {Meaning::equals, first};
-  if (is("compareTo", 2)) return {Meaning::compare, first};
-  if (is("hashCode", 1)) return {Meaning::hash, first};
-  if (is_unary("java/lang/Integer", "intValue")) return {Meaning::unbox, first};
-  if (owner.is_builder && (is("append", 2) || is("add", 2))) return {Meaning::append, first};
-  if (owner.name == "java/io/PrintStream" && (is("print", 2) || is("println", 2)))
-    return {Meaning::print, first};
-  return {Meaning::other, first};
+  return {is_on_object ? meaning_on_object(m, owner, first) : Meaning::other, first};
+}
+
+OpaqueSteps::Meaning OpaqueSteps::meaning_on_object(const syntax::Method& m,
+                                                    const ClassFacts& owner, std::size_t first) {
+  const auto is = [&](std::string_view name, std::size_t operands) {
+    return lower::may_be_lowered_as(name, m.name) && m.parameters.size() + 1 == first + operands;
+  };
+  if (is("equals", 2)) return Meaning::equals;
+  if (is("compareTo", 2)) return Meaning::compare;
+  if (is("hashCode", 1)) return Meaning::hash;
+  if (owner.name == "java/lang/Integer" && is("intValue", 1)) return Meaning::unbox;
+  if (owner.is_builder && (is("append", 2) || is("add", 2))) return Meaning::append;
+  if (owner.name != "java/io/PrintStream" || m.role == syntax::Method::Role::constructor)
+    return Meaning::other;
+  if (is("print", 2)) return Meaning::print;
+  if (is("println", 2) || is("println", 1)) return Meaning::print_line;
+  if (is("printf", 3) || is("format", 3)) return Meaning::print_format;
+  return is("flush", 1) ? Meaning::other : Meaning::output;
 }
 
 bool OpaqueSteps::call(Run& run, ExprId at, std::span<const Value> earlier, const Value& last) {
@@ -107,7 +127,8 @@ bool OpaqueSteps::call(Run& run, ExprId at, std::span<const Value> earlier, cons
   const syntax::Method& m = world_.program()[e.target];
   if (on_chance(run, m, callee->meaning, operands) ||
       on_table(run, callee->meaning, location_of(last)) ||
-      on_text(run, m, callee->meaning, operands) || on_element(run, at, callee->meaning, operands))
+      on_stream(run, m, callee->meaning, operands) || on_text(run, m, callee->meaning, operands) ||
+      on_element(run, at, callee->meaning, operands))
     return true;
   if (m.is_intrinsic)
     return std::ranges::any_of(operands,
@@ -122,32 +143,45 @@ bool OpaqueSteps::call(Run& run, ExprId at, std::span<const Value> earlier, cons
     if (auto result = call_on_text(world_, run, m, operands))
       return finish_step(run, *std::move(result));
   if (is_builder) return false;
-  return refuse(
-      run,
-      class_of(run, receiver).is_value ? Rule::arguments_are_symbolic : Rule::every_writer_runs,
-      fmt::format("calls {} on", lower::stem_of_name(m.name)), receiver);
+  if (call_back(run, m, operands)) return true;
+  const ClassFacts& of = class_of(run, receiver);
+  const std::string_view name = lower::stem_of_name(m.name);
+  // The models have methods that users do not know.
+  const classfile::ClassFile* file = of.is_value ? world_.surface().api().find(of.name) : nullptr;
+  if (file != nullptr && std::ranges::count(file->methods, name, &classfile::Method::name) == 0)
+    return look_into(run, receiver);
+  refuse(run, of.is_value ? Rule::arguments_are_symbolic : Rule::every_writer_runs,
+         fmt::format("calls {} on", name), receiver);
+  run.obstacle->is_out_of_scope = !of.is_jdks || of.is_value;
+  return true;
 }
 
 /// Messages and the results of toString would fork on every digit, and hardly any structure reads them.
 bool OpaqueSteps::on_text(Run& run, const syntax::Method& m, Meaning meaning,
                           std::span<const Value> operands) {
-  if (meaning != Meaning::text && meaning != Meaning::append && meaning != Meaning::print)
-    return false;
+  if (meaning < Meaning::text || meaning > Meaning::join) return false;
   const Location part = location_of(operands.back()), on = location_of(operands[0]);
-  const bool runs_no_code = !std::holds_alternative<Reference>(operands.back()) ||
-                            run.is_opaque(part) ||
-                            (part.is_object() && class_of(run, part).is_value);
-  if (!runs_no_code) return false;
+  std::optional<Run::Text> text;
+  if (meaning == Meaning::format)
+    text = formatted_text(world_, run, on, part);
+  else if (meaning == Meaning::join)
+    text = joined_text(world_, run, operands, m);
+  else if (std::holds_alternative<Reference>(operands.back())
+               ? part.is_object() && is_leaf(run, operands.back())
+               : true)
+    text = text_of(world_, run, operands.back(), m);
+  if (!text) return false;
   has_compared_ |= run.is_opaque(part) && class_of(run, part).name == kElement;
-  if (meaning == Meaning::text) {
-    const Location text = run.add_opaque(m.result.resolved.of);
-    run.texts[text] = text_of(world_, run, operands.back());
-    return finish_step(run, Reference(text));
+  if (meaning != Meaning::append) {
+    const Location result = run.add_opaque(m.result.resolved.of);
+    run.texts[result] = *std::move(text);
+    return finish_step(run, Reference(result));
   }
   if (!on.is_object() || !class_of(run, on).is_jdks) return false;
-  if (meaning == Meaning::print)
-    return !run.is_opaque(on) && finish_step(run, blank_of(m.result.resolved));
-  append_text(world_, run, on, operands.back());
+  if (world_.surface().is_pair() && run.element_at(on) < run.elements.size())
+    return refuse(run, Rule::held_objects_are_state,
+                  "appends in a later call, or for its caller, to", on);
+  append_text(world_, run, on, *text);
   return finish_step(run, Reference(on));
 }
 
@@ -160,6 +194,8 @@ bool OpaqueSteps::on_element(Run& run, ExprId at, Meaning meaning,
   if (!run.is_opaque(a) && !(class_of(run, a).is_value && run.is_opaque(b))) return false;
   if (class_of(run, a).is_builder) return false;
   has_compared_ |= !class_of(run, a).is_value;
+  has_tested_equality_ |= meaning == Meaning::equals && !class_of(run, a).is_value;
+  has_ordered_ |= meaning == Meaning::compare && !class_of(run, a).is_value;
   if (meaning == Meaning::equals) return test(run, a, b, kEqual);
   if (meaning == Meaning::compare) return compare(run, at, a, b);
   if (meaning != Meaning::hash && meaning != Meaning::unbox) return false;
@@ -169,10 +205,8 @@ bool OpaqueSteps::on_element(Run& run, ExprId at, Meaning meaning,
 }
 
 bool OpaqueSteps::on_table(Run& run, Meaning meaning, Location object) {
-  if (meaning == Meaning::order && has_one_bin_) {
-    run.give_up(Rule::arguments_are_symbolic, "depends on the order of a hash table");
-    return true;
-  }
+  if (meaning == Meaning::order && has_one_bin_) return ask_for_order(run);
+  if (meaning == Meaning::shuffle && has_one_bin_) return shuffle(run, object);
   // The caller may pass that object or an equal one, which would not find it.
   if (meaning == Meaning::bin && has_one_bin_ && object.is_object() && !run.is_opaque(object) &&
       !class_of(run, object).is_value &&
@@ -228,7 +262,9 @@ bool OpaqueSteps::test_class(Run& run, ExprId at, Location object) {
     return refuse(run, Rule::arguments_are_symbolic, "depends on the class of", object);
   if (!run.is_opaque(object)) return false;
   if (const ClassFacts& c = class_of(run, object); c.is_value || c.is_builder) return false;
-  if (cast != nullptr && syntax::is_subclass(world_.program(), run.config.heap[object].of, wanted))
+  if (cast != nullptr &&
+      (syntax::is_subclass(world_.program(), run.config.heap[object].of, wanted) ||
+       twin_name(class_of(run, object).name) == world_.facts(wanted).name))
     return finish_step(run, Reference(object));
   return refuse(run, Rule::arguments_are_symbolic, "depends on the class of", object);
 }
@@ -263,13 +299,17 @@ bool OpaqueSteps::compare(Run& run, ExprId at, Location a, Location b) {
 
 bool OpaqueSteps::decide(Run& run, std::size_t a, std::size_t b,
                          std::initializer_list<std::pair<Relation, Value>> cases) {
-  const Relation known = run.relations.between(a, b);
+  const bool is_known_to_disagree =
+      class_of(run, run.elements[a].at).name == "java/math/BigDecimal";
+  const Relation lawful =
+      world_.surface().is_trusting() && !is_known_to_disagree ? kAgreeing : kAnyRelation;
+  const Relation known = run.relations.between(a, b) & lawful;
   for (const auto& [relation, result] : cases)
     if ((known & relation) == known) return finish_step(run, result);
   for (const auto& [relation, result] : cases) {
     if ((known & relation) == 0) continue;
     Run side = run;
-    if (side.relations.narrow(a, b, relation))
+    if (side.relations.narrow(a, b, relation & lawful))
       finish_step(forks_.emplace_back(std::move(side)), result);
   }
   run.config.ends({.kind = semantics::OutcomeKind::infeasible});
@@ -278,7 +318,9 @@ bool OpaqueSteps::decide(Run& run, std::size_t a, std::size_t b,
 
 bool OpaqueSteps::look_into(Run& run, Location object) {
   if (!run.is_opaque(object)) return false;
-  return refuse(run, Rule::arguments_are_symbolic, "depends on the contents of", object);
+  refuse(run, Rule::arguments_are_symbolic, "depends on the contents of", object);
+  run.obstacle->is_out_of_scope = !class_of(run, object).is_jdks || class_of(run, object).is_value;
+  return true;
 }
 
 const ClassFacts& OpaqueSteps::class_of(const Run& run, Location object) {

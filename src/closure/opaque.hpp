@@ -18,12 +18,16 @@ class OpaqueSteps {
 
   /// The run hands this value to its top frame. Returns false if the machine can take that step.
   bool take(Run& run, const Value& value);
-  /// From now on, hash tables have one bin. That decides only their order of iteration, which becomes an obstacle.
+  /// From now on, hash tables have one bin. That decides only their order of iteration, which is then any order with --inputs built, and
+  /// otherwise an obstacle.
   void use_one_bin() { has_one_bin_ = true; }
   /// A table with its real bins has got a key whose hash code is not known.
   [[nodiscard]] bool needs_one_bin() const { return needs_one_bin_; }
   /// A step has relied on the contract of equals, hashCode, compareTo or toString.
   [[nodiscard]] bool has_compared() const { return has_compared_; }
+  /// The agreement of compareTo with equals has decided a step.
+  [[nodiscard]] bool has_used_agreement() const { return has_tested_equality_ && has_ordered_; }
+  [[nodiscard]] bool has_called_back() const { return has_called_back_; }
   [[nodiscard]] bool has_random_numbers() const { return has_random_numbers_; }
 
  private:
@@ -35,12 +39,18 @@ class OpaqueSteps {
     hash,
     bin,
     order,
+    shuffle,
     generator,
     chance,
     unbox,
     text,
     append,
-    print
+    format,
+    join,
+    print,
+    print_line,
+    print_format,
+    output
   };
   struct Callee {
     Meaning meaning = Meaning::other;
@@ -48,6 +58,8 @@ class OpaqueSteps {
   };
 
   static Meaning meaning_in_random(const syntax::Method& m);
+  static Meaning meaning_on_object(const syntax::Method& m, const ClassFacts& owner,
+                                   std::size_t first);
   Callee callee_of(syntax::MethodId id);
   bool call(Run& run, ExprId at, std::span<const Value> earlier, const Value& last);
   bool on_text(Run& run, const syntax::Method& m, Meaning meaning, std::span<const Value> operands);
@@ -55,6 +67,18 @@ class OpaqueSteps {
   bool on_table(Run& run, Meaning meaning, Location object);
   bool on_chance(Run& run, const syntax::Method& m, Meaning meaning,
                  std::span<const Value> operands);
+  // surroundings.cpp
+  bool on_stream(Run& run, const syntax::Method& m, Meaning meaning,
+                 std::span<const Value> operands);
+  bool call_back(Run& run, const syntax::Method& m, std::span<const Value> operands);
+  bool repeat_callback(Run& run, std::span<const Value> operands);
+  ClassId class_of_result(const syntax::Method& m);
+  bool ask_for_order(Run& run);
+  bool shuffle(Run& run, Location table);
+
+  /// The value is a number, null, a string, a box or an opaque object, so its text needs no code of the program.
+  bool is_leaf(const Run& run, const Value& value);
+  static bool finish_step(Run& run, Value result);
   bool test_class(Run& run, ExprId at, Location object);
   bool test(Run& run, Location a, Location b, Relation holds);
   bool compare(Run& run, ExprId at, Location a, Location b);
@@ -72,6 +96,7 @@ class OpaqueSteps {
   std::vector<Value> operands_{};
   bool has_compared_ = false, has_random_numbers_ = false, has_one_bin_ = false,
        needs_one_bin_ = false;
+  bool has_tested_equality_ = false, has_ordered_ = false, has_called_back_ = false;
 };
 
 }  // namespace heapsum::closure

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "operands.hpp"
 
-#include <heapsum/semantics/numbers.hpp>
+#include <fmt/ranges.h>
 
 namespace heapsum::closure {
 
@@ -127,12 +127,9 @@ Value Operands::new_value(Run& run, ExprId item, std::size_t operand, From from)
   if (from.kind == From::Kind::null) return Reference();
   const syntax::Program& program = world_.program();
   const syntax::Method& callee = program[std::get<syntax::Invoke>(program[item].node).target];
-  const syntax::Type type = callee.parameters[operand].type.resolved;
-  if (type.is_number()) return run.any_number(world_.terms(), semantics::number_type(type.kind));
-  if (!type.is_reference()) return run.any_truth(world_.terms());
-  run.elements.push_back({run.add_opaque(type.of), run.any_number(world_.terms())});
-  run.relations.add();
-  return Reference(run.elements.back().at);
+  Value any = run.any_value(callee.parameters[operand].type.resolved, world_.terms());
+  if (surface_.is_pair()) run.pair.drawn.push_back(any);
+  return any;
 }
 
 /// A collection that refuses its elements is no argument.
@@ -145,19 +142,101 @@ void Operands::make(Prepared before, From from, std::vector<Prepared>& into) {
   std::vector<Value> parts;
   while (parts.size() < maker.operands.size())
     parts.push_back(new_value(before.run, *item, parts.size(), from.part(parts.size())));
-  for (Run& run : paths_.of_call(std::move(before.run), *item, std::move(parts))) {
+  for (Run& run : paths_.of_call(std::move(before.run), *item, parts)) {
     if (!run.obstacle && run.config.outcome().kind != semantics::OutcomeKind::returned) continue;
     const Value made = run.obstacle ? Value(Reference()) : run.config.outcome().value;
     if (maker.is_container()) run.lent.push_back(location_of(made));
     if (maker.result == "Ljava/lang/Object;") run.stranger = location_of(made);
-    into.emplace_back(Prepared{std::move(run), before.values}).values.push_back(made);
+    Prepared next{std::move(run), before.values};
+    next.values.push_back(made);
+    if (surface_.is_pair() && !next.run.obstacle &&
+        (maker.is_container() || !classfile::is_of_the_runtime(maker.name.owner)))
+      make_twin(std::move(next), from, parts, into);
+    else
+      into.push_back(std::move(next));
   }
 }
 
-std::vector<Run> Operands::call(ExprId item, const std::vector<From>& operands,
+/// Each version gets an array or a collection of its own, and its own constant of an enum.
+void Operands::make_twin(Prepared made, From from, const std::vector<Value>& parts,
+                         std::vector<Prepared>& into) {
+  const std::vector<drivers::Callable>& makers = surface_.makers();
+  const auto key = [](const drivers::Callable& c) {
+    return fmt::format("{} {} {} {}", c.name.owner, c.name.name, c.result,
+                       fmt::join(c.operands, ""));
+  };
+  const std::string own = key(makers[from.index]);
+  const auto twin = std::ranges::find_if(makers, [&](const drivers::Callable& c) {
+    return is_twin(key(c)) && without_twins(key(c)) == own;
+  });
+  const bool is_shared = makers[from.index].is_container() ||
+                         surface_.api().find(twin_name(makers[from.index].name.owner)) == nullptr;
+  const std::size_t index =
+      twin == makers.end() ? from.index : static_cast<std::size_t>(twin - makers.begin());
+  const auto item = world_.item(surface_.members().size() + index);
+  if (!item || (twin == makers.end() && !is_shared)) {
+    made.run.give_up(Rule::every_writer_runs, "takes an argument that the new version lacks");
+    return into.push_back(std::move(made));
+  }
+  for (Run& run : paths_.of_call(std::move(made.run), *item, parts)) {
+    if (!run.obstacle && run.config.outcome().kind != semantics::OutcomeKind::returned)
+      run.give_up(Rule::every_writer_runs, "takes an argument that the new version lacks");
+    if (!run.obstacle) {
+      const Location copy = location_of(run.config.outcome().value);
+      run.pair.twins[location_of(made.values.back())] = copy;
+      if (makers[index].is_container()) run.lent.push_back(copy);
+    }
+    into.push_back({std::move(run), made.values});
+  }
+}
+
+std::optional<ExprId> Operands::item_of(const Member& m) const {
+  return world_.item(static_cast<std::size_t>(&m - surface_.members().data()));
+}
+
+const Member* Operands::twin_of(const Member& member, const std::vector<From>& operands,
                                 const Start& start) {
+  std::string receiver;
+  if (member.callable.has_receiver()) {
+    const Location twin = start.run.pair.twin_of(start.held[operands[0].index]);
+    receiver = world_.facts(start.run.config.heap[twin].of).name;
+  }
+  const auto [at, is_new] = twins_.try_emplace({&member, receiver});
+  if (is_new) at->second = surface_.twin_of(member, receiver);
+  called_twins_.insert(at->second);
+  return at->second;
+}
+
+/// A failed assertion ends a path on the spot, so its frames are still there.
+void Operands::call_twin(Run run, ExprId item, std::vector<Value> values, std::vector<Run>& into) {
+  const auto exception_of = [](const Run& ended) {
+    return ended.config.outcome().kind == semantics::OutcomeKind::returned
+               ? Location::null()
+               : ended.raises.back().thrown.object.location();
+  };
+  const semantics::Outcome old_end = run.config.outcome();
+  run.pair.old_exception = exception_of(run);
+  run.pair.is_in_new_version = true;
+  run.config.kont = {};
+  for (Value& v : values)
+    if (std::holds_alternative<Reference>(v)) v = Reference(run.pair.twin_of(location_of(v)));
+  for (Run& both : paths_.of_call(std::move(run), item, std::move(values))) {
+    if (!both.obstacle) {
+      both.pair.new_end = both.config.outcome();
+      if (both.pair.new_end.kind != semantics::OutcomeKind::returned)
+        both.pair.new_end.value = Reference(exception_of(both));
+      both.config.kont = {};
+      both.config.ends(old_end);
+    }
+    into.push_back(std::move(both));
+  }
+}
+
+std::vector<Operands::Prepared> Operands::prepared(ExprId item, const std::vector<From>& operands,
+                                                   const Start& start) {
   std::vector<Prepared> all;
   all.push_back({start.run});
+  all[0].run.pair = {.twins = start.run.pair.twins, .drawn = start.run.pair.drawn};
   all[0].run.is_unbounded = std::ranges::all_of(operands, [](From from) {
     return from.kind == From::Kind::any || from.kind == From::Kind::null;
   });
@@ -170,16 +249,36 @@ std::vector<Run> Operands::call(ExprId item, const std::vector<From>& operands,
         values.push_back(from.kind == From::Kind::held ? Reference(start.held[from.index])
                                                        : new_value(run, item, n, from));
   }
+  return all;
+}
+
+std::vector<Run> Operands::call(const Member& member, const std::vector<From>& operands,
+                                const Start& start) {
+  const Member* twin = surface_.is_pair() ? twin_of(member, operands, start) : &member;
+  if (member.is_default && (twin == nullptr || twin->is_default)) return {};
+  const auto own = item_of(member), other = twin == nullptr ? std::nullopt : item_of(*twin);
+  if (!own || !other) {
+    std::vector none{start.run};
+    none[0].give_up(Rule::every_writer_runs, twin == nullptr ? "is only in the old version"
+                                                             : "cannot be called by a driver");
+    return none;
+  }
+  const ExprId item = *own;
+  std::vector<Prepared> all = prepared(item, operands, start);
   std::vector<Run> ends;
   for (auto& [run, values] : all) {
     for (std::size_t at = 0; at < values.size(); ++at)
       if (const auto* n = std::get_if<NumberTerm>(&values[at]); n != nullptr && !n->is_float())
         run.integers.emplace(at, *n);
-    if (run.obstacle)
+    if (run.obstacle) {
       ends.push_back(std::move(run));
-    else
-      std::ranges::move(paths_.of_call(std::move(run), item, std::move(values)),
-                        std::back_inserter(ends));
+      continue;
+    }
+    for (Run& end : paths_.of_call(std::move(run), item, values))
+      if (surface_.is_pair() && !end.obstacle)
+        call_twin(std::move(end), *other, values, ends);
+      else
+        ends.push_back(std::move(end));
   }
   return ends;
 }

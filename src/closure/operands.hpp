@@ -24,8 +24,12 @@ class Operands {
   /// An argument stays opaque until code looks into one of its class. Returns whether makers replace these from now on.
   bool open(const std::string& of_class);
 
-  /// Makes the operands, and returns the paths of the call of an item of the menu.
-  std::vector<Run> call(ExprId item, const std::vector<From>& operands, const Start& start);
+  /// Makes the operands, and returns the paths of the call. In a pair, the new version is called after each end of the old one.
+  /// The outcome of a run is then that of the old version.
+  std::vector<Run> call(const Member& member, const std::vector<From>& operands,
+                        const Start& start);
+  /// The members of the new version that were called.
+  [[nodiscard]] const std::set<const Member*>& called_twins() const { return called_twins_; }
 
  private:
   struct Prepared {
@@ -33,6 +37,14 @@ class Operands {
     std::vector<Value> values{};
   };
 
+  [[nodiscard]] std::optional<ExprId> item_of(const Member& m) const;
+  const Member* twin_of(const Member& member, const std::vector<From>& operands,
+                        const Start& start);
+  std::vector<Prepared> prepared(ExprId item, const std::vector<From>& operands,
+                                 const Start& start);
+  void make_twin(Prepared made, From from, const std::vector<Value>& parts,
+                 std::vector<Prepared>& into);
+  void call_twin(Run run, ExprId item, std::vector<Value> values, std::vector<Run>& into);
   [[nodiscard]] bool is_allowed_null(const Member& member, const std::vector<From>& operands,
                                      std::size_t n) const;
   std::vector<From> choices(const Member& member, std::size_t operand, const Start& start);
@@ -45,6 +57,8 @@ class Operands {
   const Surface& surface_ = world_.surface();
   std::set<std::string> opened_{};
   std::set<const Member*> crowded_{};  // they had too many combinations
+  std::map<std::pair<const Member*, std::string>, const Member*> twins_{};  // by receiver
+  std::set<const Member*> called_twins_{};
 };
 
 }  // namespace heapsum::closure

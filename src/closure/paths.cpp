@@ -18,6 +18,7 @@ namespace {
 
 constexpr task::Work kMostWorkOfCall = 400'000;
 constexpr std::uint64_t kStepsInTurn = 256, kStepsOfPath = 20;
+constexpr int kLargestLeastLength = 40;
 
 std::optional<FieldSlot> static_field_in(const syntax::Node& node) {
   if (const auto* e = std::get_if<syntax::ReadField>(&node); e && e->of_class) return e->slot;
@@ -68,9 +69,14 @@ std::vector<Run> Paths::of_call(Run from, ExprId item, std::vector<Value> operan
 void Paths::step(Run& run) {
   semantics::Config& c = run.config;
   world_.count_steps(1);
-  if (has_input(c))
-    return run.give_up(Rule::arguments_are_symbolic,
-                       "depends on the environment, such as a random number or an identity hash");
+  if (has_input(c)) {
+    run.obstacle = {.rule = Rule::arguments_are_symbolic,
+                    .why =
+                        "depends on the environment, such as the clock, a random number or an "
+                        "identity hash",
+                    .is_out_of_scope = true};
+    return;
+  }
   if (const auto* e = std::get_if<semantics::Eval>(&c.control)) {
     if (const auto* made = std::get_if<syntax::New>(&world_.program()[e->expr].node))
       note_allocation(run, made->of);
@@ -102,8 +108,9 @@ bool Paths::choose_length(Run& run, const Value& value) {
     return false;
   guard::Terms& terms = world_.terms();
   std::vector<semantics::Config> sides;
-  bool has_array = false;
-  for (int n = -1; n <= kChosenLength; ++n) {
+  int longest = -1;
+  // A class may raise a small capacity to its own least one.
+  for (int n = -1; n <= kChosenLength || (longest < 0 && n <= kLargestLeastLength); ++n) {
     const Formula holds =
         n < 0 ? terms.less(*length, NumberTerm()) : terms.equal(*length, NumberTerm::literal(n));
     if (holds.is_false()) continue;
@@ -112,14 +119,16 @@ bool Paths::choose_length(Run& run, const Value& value) {
     if (found.answer != guard::Answer::sat) return false;
     sides.emplace_back(run.config).path = run.config.path.with(holds, found.model);
     sides.back().yields(NumberTerm::literal(n));
-    has_array = n >= 0;
+    longest = n;
   }
-  if (!has_array) return false;
+  if (longest < 0) return false;
+  longest = std::max(longest, kChosenLength);
   const bool is_cut =
-      world_.may_hold(run.config.path, terms.less(NumberTerm::literal(kChosenLength), *length));
+      world_.may_hold(run.config.path, terms.less(NumberTerm::literal(longest), *length));
   // No caller has chosen such a length, so the machine cuts it, which is an obstacle.
   if (is_cut && depends_on_counter(terms, run, *length)) return false;
   has_cut_lengths_ |= is_cut;
+  has_raised_lengths_ |= is_cut && longest > kChosenLength;
   if (has_cut_lengths_) coverage_.bound_all_calls();
   forks_ = std::move(sides);
   run.config.ends({.kind = OutcomeKind::infeasible});
@@ -140,6 +149,8 @@ void Paths::note_expression(Run& run, ExprId at) {
           run.config.kont.empty() ? nullptr : std::get_if<PopTo>(&run.config.kont.top());
       call != nullptr && program[call->callee].body == at)
     coverage_.enter(run, call->callee);
+  if (world_.surface().is_trusting() && coverage_.is_new_write(run, at))
+    run.new_writes.push_back(at);
   if (coverage_.has(at)) return;
   const auto slot = static_field_in(program[at].node);
   if (slot && world_.facts(*slot).can_change) coverage_.bound_all_calls();

@@ -24,6 +24,8 @@ class Paths {
   [[nodiscard]] const OpaqueSteps& opaque() const { return opaque_; }
   /// A path was left out because it allocates more than kChosenLength elements.
   [[nodiscard]] bool has_cut_lengths() const { return has_cut_lengths_; }
+  /// Such a path admitted no length that small, so it took its least one.
+  [[nodiscard]] bool has_raised_lengths() const { return has_raised_lengths_; }
 
  private:
   void step(Run& run);
@@ -38,7 +40,7 @@ class Paths {
   std::vector<semantics::Config> forks_{};
   OpaqueSteps opaque_{world_, pending_};
   CodeCoverage coverage_{world_};
-  bool has_cut_lengths_ = false;
+  bool has_cut_lengths_ = false, has_raised_lengths_ = false;
 };
 
 }  // namespace heapsum::closure

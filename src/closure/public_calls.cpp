@@ -9,7 +9,17 @@ namespace heapsum::closure {
 using classfile::Opcode;
 
 void Surface::keep_public_calls() {
-  std::erase_if(members_, [&](const Member& m) { return is_left_to_trust(m); });
+  const auto is_new = [](const Member& m) {
+    return is_twin(m.receiver) || is_twin(m.callable.name.owner);
+  };
+  std::erase_if(members_, [&](const Member& m) { return !is_new(m) && is_left_to_trust(m); });
+  // Callers still use a member that the new version also calls itself.
+  std::set<std::string> used;
+  for (const Member& m : members_)
+    if (!is_new(m)) used.insert(m.shown());
+  std::erase_if(members_, [&](const Member& m) {
+    return is_new(m) && !used.contains(m.shown()) && is_left_to_trust(m);
+  });
   add_equals();
   add_protocol();
   for (const std::string& node : nodes_)
@@ -33,7 +43,8 @@ bool Surface::is_left_to_trust(const Member& m) {
         *api_.hierarchy().field(name.owner, name.name, name.descriptor).value().field;
     const std::string type(f.type.class_name);
     // A caller can only write to an array of values. One of objects hands them out.
-    const bool has_only_values = f.type.is_array() && (type.empty() || is_plain_value(type));
+    const bool has_only_values =
+        f.type.is_array() && (type.empty() || is_plain_value(type)) && !is_pair();
     // The constants of a class are arguments of its methods, unless they are sentinels.
     const bool is_constant =
         f.flags.is_static() && f.flags.is_final() && !f.type.is_array() && !is_node(type);
@@ -44,7 +55,7 @@ bool Surface::is_left_to_trust(const Member& m) {
   // Such a method neither builds nor gets a state, and is checked on its own.
   const std::string result(m.method->type->returns.value_or(classfile::FieldType{}).class_name);
   const auto is_inside = [&](const std::string& of) { return is_taken(of, m); };
-  if (is_stateless(api_, *m.owner, *m.method) && !has_static_state_ &&
+  if (is_stateless(api_, *m.owner, *m.method) && !has_static_state_ && !is_inherited_anew(m) &&
       (result.empty() || is_plain_value(result)) && std::ranges::none_of(inside_, is_inside))
     return true;
   if (api_.access() == callers::Access::public_only &&
@@ -54,7 +65,7 @@ bool Surface::is_left_to_trust(const Member& m) {
       callers::is_plain_setter(*m.owner, *m.method))
     return left(encapsulated_);
   return m.is_internal &&
-         (m.receiver.empty() || m.receiver == request_.owner || m.method->flags.is_protected()) &&
+         (m.receiver.empty() || is_owner(m.receiver) || m.method->flags.is_protected()) &&
          left(helpers_);
 }
 
@@ -66,8 +77,46 @@ void Surface::add_protocol() {
       m.protocol = callers::iterator_call(*m.method);
 }
 
+void Surface::describe_members() {
+  const auto is_simple = [](const std::string& type) {
+    const std::string name = class_in(type);
+    return type.size() == 1 || name == kElement || is_plain_value(name);
+  };
+  const auto is_handle = [&](const std::string& name) {
+    return !name.empty() && !classfile::is_of_the_runtime(name) && !is_owner(name) &&
+           !api_.hierarchy().is_below(name, "java/lang/Iterable") &&
+           !api_.hierarchy().is_below(name, "java/util/Map") &&
+           !callers::is_iterator(api_.hierarchy(), name);
+  };
+  const bool has_default_constructor = std::ranges::any_of(members_, [&](const Member& m) {
+    const classfile::MemberName& name = m.callable.name;
+    return name.owner == owner() && name.name == "<init>" && name.descriptor == "()V";
+  });
+  for (Member& m : members_) {
+    const drivers::Callable& c = m.callable;
+    const std::string& name = c.name.name;
+    const std::string result = class_in(c.result);
+    m.is_excluded = excludes(c.name.owner, name) ||
+                    (!m.receiver.empty() && excludes(m.receiver, name)) ||
+                    (m.owner != nullptr && excludes(std::string(m.owner->name), name));
+    m.returns_no_handle = c.result.size() == 1 || is_plain_value(result);
+    m.is_plain =
+        !m.is_excluded && !m.is_internal && !analysis::is_among(name, "clone hashCode toString") &&
+        (name != "<init>" || c.operands.empty() || !has_default_constructor) &&
+        std::all_of(c.operands.begin() + (c.has_receiver() ? 1 : 0), c.operands.end(), is_simple) &&
+        (m.returns_no_handle || result == classfile::kObject || result == kElement ||
+         (c.has_receiver() ? analysis::is_among(name, "iterator keySet") || is_handle(result)
+                           : is_owner(result)));
+    const std::string shown = m.shown(), of = without_twins(drivers::short_name(c.name.owner));
+    if (name == "<init>")
+      m.pattern = fmt::format("'{}.<init>'", of);
+    else
+      m.pattern = is_owner(m.receiver) && !m.is_plain ? name : shown.substr(0, shown.find('('));
+  }
+}
+
 const Member* Surface::test_before(const Member& m) const {
-  if (m.protocol != IteratorCall::advances) return nullptr;
+  if (!callers::is_move(m.protocol)) return nullptr;
   const auto test = std::ranges::find_if(members_, [&](const Member& other) {
     return other.receiver == m.receiver && other.callable.name.descriptor == "()Z" &&
            other.callable.name.name == callers::test_before(*m.method) && other.invariant.empty();

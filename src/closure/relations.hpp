@@ -13,6 +13,8 @@ using Relation = std::uint8_t;
 
 inline constexpr Relation kLess = 0b0000011, kLevel = 0b1001100, kGreater = 0b0110000;
 inline constexpr Relation kEqual = 0b1101010, kSame = 0b1000000, kAnyRelation = 0b1111111;
+/// The elements are equal exactly if compareTo returns 0.
+inline constexpr Relation kAgreeing = 0b1011001;
 
 constexpr Relation other_than(Relation r) { return kAnyRelation ^ r; }
 

@@ -27,6 +27,7 @@ bool leads_inside(World& world, const Constants& constants, const Run& run, cons
   const std::set<Location> handed = reached_from({object});
   if (handed.empty()) return false;
   std::vector<Location> roots(held.begin(), held.end());
+  for (const Location l : held) roots.push_back(run.pair.twin_of(l));
   for (std::size_t f = 0; f < heap[kStatics].fields.size(); ++f)
     if (world.facts(FieldSlot(f)).is_state) roots.push_back(location_of(heap[kStatics].fields[f]));
   const std::set<Location> state = reached_from(roots);
@@ -38,6 +39,34 @@ bool leads_inside(World& world, const Constants& constants, const Run& run, cons
       others->insert(of.name);
     return false;
   });
+}
+
+bool shows_only_values(World& world, const Run& run, Location object, Reach reach) {
+  const Surface& surface = world.surface();
+  const semantics::Object& handle = run.config.heap[object];
+  const std::string& name = world.facts(handle.of).name;
+  const auto only_shows_value = [&](const Member& m) {
+    const drivers::Callable& c = m.callable;
+    const auto takes_it = [&](const std::string& type) { return surface.takes(type, name); };
+    if (std::any_of(c.operands.begin() + (c.has_receiver() ? 1 : 0), c.operands.end(), takes_it))
+      return false;
+    if (m.receiver != name) return true;
+    if (m.method == nullptr || !m.invariant.empty() || !callers::is_plain_getter(*m.method))
+      return false;
+    const classfile::Field& f = *surface.api()
+                                     .hierarchy()
+                                     .field(field_of(*m.owner, m.method->code->instructions[1]))
+                                     .value()
+                                     .field;
+    if (!holds_state(f)) return true;
+    const auto slot = world.slot_of(handle, f.name);
+    const Location part = slot ? location_of(handle.fields[slot->index()]) : object;
+    return (f.flags.is_final() || reach == Reach::detached) &&
+           (part.is_null() || run.is_opaque(part) ||
+            world.facts(run.config.heap[part].of).is_value);
+  };
+  return surface.is_trusting() && !surface.is_pair() && !surface.is_owner(name) &&
+         std::ranges::all_of(surface.members(), only_shows_value);
 }
 
 }  // namespace heapsum::closure

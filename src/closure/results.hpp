@@ -13,4 +13,10 @@ namespace heapsum::closure {
 bool leads_inside(World& world, const Constants& constants, const Run& run, const Held& held,
                   Location object, std::set<std::string>* others = nullptr);
 
+/// The structure may still write to an object that it reaches.
+enum class Reach : std::uint8_t { attached, detached };
+
+/// A caller can only read the object, and gets only values and elements from it, now and later.
+bool shows_only_values(World& world, const Run& run, Location object, Reach reach);
+
 }  // namespace heapsum::closure

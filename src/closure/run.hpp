@@ -8,6 +8,8 @@
 #include <optional>
 #include <vector>
 
+#include <heapsum/semantics/numbers.hpp>
+
 #include "relations.hpp"
 #include "world.hpp"
 
@@ -25,6 +27,49 @@ struct Raise {
   Location object;
 };
 
+/// A character, a number or an element in a text. The notation says how it is written: "c", "d", "s", or a format.
+struct Piece {
+  Value value;
+  std::string notation;
+};
+using Pieces = std::vector<Piece>;
+
+/// The old version runs first, and leaves here what the new one has to match.
+struct Pairing {
+  struct Callback {
+    Location on;
+    std::vector<Value> arguments;
+    Value result;
+    std::size_t printed;  // the pieces before it
+  };
+  struct Printed {
+    Location stream;
+    Pieces text;
+  };
+  struct Difference {
+    std::string what;  // it continues the name of a member to a sentence
+    Formula when = guard::yes();
+    bool is_of_identity = false;  // two elements are equal, so no replay can tell them apart
+  };
+
+  std::map<Location, Location> twins{};  // of the objects that the caller has
+  bool is_in_new_version = false;
+  std::vector<Callback> callbacks{};
+  std::size_t repeated = 0;                       // of the callbacks, by the new version
+  std::array<std::vector<Printed>, 2> printed{};  // by the old and the new version
+  semantics::Outcome new_end{};                   // the value of a throw is the exception
+  Location old_exception{};
+  std::optional<Difference> difference{};
+  std::vector<Value> drawn{};  // the operands that stand for any value, in their order
+
+  [[nodiscard]] std::size_t printed_so_far() const {
+    std::size_t all = 0;
+    for (const Printed& one : printed.at(is_in_new_version ? 1 : 0)) all += one.text.size();
+    return all;
+  }
+  [[nodiscard]] Location twin_of(Location l) const { return twins.contains(l) ? twins.at(l) : l; }
+};
+
 struct Run {
   /// An opaque object that the caller has passed. Two of them may stand for one object.
   struct Element {
@@ -37,6 +82,7 @@ struct Run {
     std::int32_t least = 0;
     bool is_exact = false;
     std::optional<NumberTerm> length{};  // once the code has asked for it
+    std::optional<Pieces> pieces{};      // in a pair, unless they were forgotten
   };
 
   semantics::Config config;
@@ -53,7 +99,11 @@ struct Run {
   std::map<std::size_t, NumberTerm> integers{};  // by the number of the operand
   Location stranger{};  // the argument of equals that stands for all foreign objects
   std::map<Location, Text> texts{};
-  bool is_unbounded = false;  // the call has no operand that the bounds limit
+  bool is_unbounded = false;             // the call has no operand that the bounds limit
+  bool has_null_result = false;          // of a callback
+  std::vector<ExprId> new_writes{};      // that have led to no state within the bound yet
+  std::map<Location, Value> shuffled{};  // hash tables, with their counts of changes at that time
+  Pairing pair{};
 
   NumberTerm any_number(guard::Terms& terms, guard::NumberType type = guard::NumberType::int32) {
     return terms.symbol(guard::NumberSymbol(symbols++), type);
@@ -66,6 +116,17 @@ struct Run {
     if (!l.is_object() || l.is_input()) return false;
     const semantics::Fields& fields = config.heap[l].fields;
     return fields.size() > 0 && std::holds_alternative<semantics::Unread>(fields[0]);
+  }
+  Location add_element(ClassId of, guard::Terms& terms) {
+    elements.push_back({add_opaque(of), any_number(terms)});
+    relations.add();
+    return elements.back().at;
+  }
+  /// Returns a value that the caller chooses.
+  Value any_value(syntax::Type type, guard::Terms& terms) {
+    if (type.is_number()) return any_number(terms, semantics::number_type(type.kind));
+    if (!type.is_reference()) return any_truth(terms);
+    return Reference(add_element(type.of, terms));
   }
   /// Returns the number of elements if the object is not one.
   [[nodiscard]] std::size_t element_at(Location l) const {

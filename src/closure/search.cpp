@@ -3,6 +3,8 @@
 // code looks into an argument.
 #include "search.hpp"
 
+#include <functional>
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -49,6 +51,14 @@ Evidence Search::evidence() && {
   } while (std::exchange(must_restart_, false));
   if (std::ranges::count(all.obstacles, nullptr, &Obstacle::only_for) == 0)
     std::ranges::move(omissions(surface_, all, bounded_), std::back_inserter(all.obstacles));
+  all.is_stopped = !stop_.empty();
+  std::set<std::string> names;
+  for (const Member& m : surface_.members())
+    if (is_driven(m) && (!m.is_default || called_.contains(&m))) {
+      names.insert(m.shown());
+      if (m.is_excluded) all.excluded.insert(m.shown());
+    }
+  all.members = names.size();
   shared_.has_one_bin |= paths_.opaque().needs_one_bin();
   all.has_writable_fields = surface_.has_writable_fields(request_.owner);
   all.work = shared_.work += world_.work();
@@ -66,21 +76,39 @@ Evidence Search::explore() {
   std::erase_if(found_.obstacles,
                 [](const Obstacle& o) { return o.rule == Rule::failures_are_confirmed; });
   unless_returning_.clear();
+  called_.clear();
+  for (const auto& [of, name] : shared_.counters) found_.counters.insert(name);
+  called_plainly_.clear();
+  differing_.clear();
+  plain_nodes_ = 0;
   paths_.coverage().forget_runs();
-  frontier_.add(states_.after({world_.start()}, Held(kRoots), bound_), {});
-  if (!drain() && !stop_.empty())
+  frontier_.add(states_.after({world_.start()}, Held(kRoots), bound_),
+                {.is_plain = request_.puts_plain_first && shared_.covered.nodes < kNodes});
+  const bool has_ended = drain();
+  note_covered(called_plainly_, plain_nodes_);
+  if (!has_ended && !stop_.empty())
     note({Rule::only_size_cuts, "some states", fmt::format("are unexplored, because {}", stop_)});
   if (is_void() && stop_.empty()) return found_;
   Evidence ended = so_far();
-  while (request_.aim != Aim::labels && bound_ < kMostNodes && !at_bound_.empty() &&
-         !has_obstacle()) {
-    const bool is_needed = has_unreached_lines();
-    if (!is_needed && (!surface_.is_trusting() || work() > kCheapSearch)) break;
+  while (request_.aim != Aim::labels && !at_bound_.empty() && !has_obstacle()) {
+    const bool has_grown = paths_.coverage().has_unseen_writes() && !shared_.failures.has_bug();
+    const bool is_needed = has_grown || has_unreached_lines();
+    if (bound_ >= kMostNodes + (has_grown ? 1 : 0) ||
+        (!is_needed && (!surface_.is_trusting() || work() > kCheapSearch)))
+      break;
     if (!is_needed) most_work_ = std::min(most_work_, 2 * kCheapSearch);
     ++bound_;
     for (const std::size_t state : std::exchange(at_bound_, {})) frontier_.reopen(state);
-    if (!drain() || has_obstacle()) break;
-    ended = so_far();
+    if (drain() && !has_obstacle()) {
+      ended = so_far();
+      continue;
+    }
+    // The lower bound holds, but it must not hide a state that may fail or differ.
+    if (surface_.is_trusting())
+      std::ranges::copy_if(
+          found_.obstacles, std::back_inserter(ended.obstacles),
+          [](const Obstacle& o) { return o.rule == Rule::failures_are_confirmed; });
+    break;
   }
   must_restart_ = false;
   return ended;
@@ -88,11 +116,15 @@ Evidence Search::explore() {
 
 bool Search::drain() {
   do {
-    while (const auto state = frontier_.next()) {
-      found_.nodes = std::min(std::max(found_.nodes + 1, frontier_[*state].rank()) - 1, bound_);
-      expand(*state);
+    while (const auto turn = frontier_.next(head_start())) {
+      if (turn->members != Frontier::Turn::Members::plain)
+        found_.nodes =
+            std::min(std::max(found_.nodes + 1, frontier_[turn->state].rank()) - 1, bound_);
+      expand(*turn);
       if (is_void() || !reason_to_stop().empty()) return false;
+      note_plain_progress();
     }
+    if (bound_ == kNodes && !has_lost_state_) note_covered(called_, bound_);
   } while (needs_careless_states() && frontier_.admit_careless());
   found_.nodes = bound_;
   return true;
@@ -100,12 +132,21 @@ bool Search::drain() {
 
 /// They only show that code which no careful call has run is not for larger states.
 bool Search::needs_careless_states() const {
-  const auto has_never_run = [&](const Member& m) {
-    return m.method != nullptr && !found_.called.contains(m.method);
-  };
   return surface_.is_trusting() && !has_obstacle() && !shared_.failures.has_bug() &&
          (!paths_.coverage().unreached().empty() ||
-          std::ranges::any_of(surface_.members(), has_never_run));
+          std::ranges::any_of(surface_.members(), std::bind_front(&Search::has_never_run, this)));
+}
+
+/// A member of the new version runs only after its twin.
+bool Search::is_driven(const Member& m) const {
+  return m.invariant.empty() &&
+         (m.receiver.empty() ? !is_twin(m.callable.name.owner)
+                             : !surface_.is_pair() || shared_.held_by_old.contains(m.receiver));
+}
+
+bool Search::has_never_run(const Member& m) const {
+  return m.method != nullptr && !m.is_excluded && !m.is_default &&
+         (is_driven(m) || !m.invariant.empty()) && !found_.called.contains(m.method);
 }
 
 bool Search::has_obstacle() const {
@@ -121,11 +162,13 @@ bool Search::has_unreached_lines() const {
 
 Evidence Search::so_far() {
   for (const Member& m : surface_.members())
-    if (const auto lack = operands_.lack(request_.owner, m, attached_)) note(m, *lack);
+    if (const auto lack = operands_.lack(request_.owner, m, attached_); lack && is_driven(m))
+      note(m, *lack);
   Evidence all = found_;
   all.states = frontier_.size();
   all.lines = paths_.coverage().lines();
   if (surface_.is_trusting()) add_grounds(all);
+  if (surface_.is_pair()) add_pair_evidence(all);
   if (has_obstacle()) return all;
   // The printed bound on lengths is about the caller's choices.
   if (paths_.has_cut_lengths() && paths_.opaque().has_random_numbers())
@@ -134,41 +177,67 @@ Evidence Search::so_far() {
          {},
          fmt::format("an array of more than {} elements, whose length may be random, was left out",
                      kChosenLength)});
-  std::ranges::move(paths_.coverage().unreached(), std::back_inserter(all.obstacles));
+  std::ranges::move(paths_.coverage().unreached(&all.excluded), std::back_inserter(all.obstacles));
+  const bool has_too_large = at_bound_.contains(0);
   for (const Member& m : surface_.members())
-    if (surface_.is_trusting() && m.method != nullptr && !all.called.contains(m.method))
-      all.obstacles.push_back({Rule::only_size_cuts, m.shown(),
-                               "never ran, because no public calls build an object for it"});
-  for (const auto& [m, thrown] : only_throwing_)
-    if (surface_.is_trusting() && !thrown.empty())
+    if (surface_.is_trusting() && has_never_run(m))
       all.obstacles.push_back(
-          {Rule::failures_are_confirmed, m->shown(),
-           fmt::format("throws {} from a method that it calls, and never returns", thrown),
-           m->method});
-  for (const auto& [m, why] : unless_returning_)
-    if (const auto at = only_throwing_.find(m); at != only_throwing_.end() && at->second.empty())
-      all.obstacles.push_back({Rule::failures_are_confirmed, m->shown(), why});
+          {Rule::only_size_cuts, m.shown(),
+           has_too_large ? fmt::format("never ran, because a new object has more than {} {}",
+                                       bound_, *found_.bounded.begin())
+                         : "never ran, because no public calls build an object for it",
+           nullptr, has_too_large ? "" : m.pattern});
+  std::ranges::move(obstacles_of_throws(), std::back_inserter(all.obstacles));
+  return all;
+}
+
+std::vector<Obstacle> Search::obstacles_of_throws() const {
+  std::vector<Obstacle> all;
+  for (const Member& m : surface_.members()) {
+    const auto at = only_throwing_.find(&m);
+    if (at == only_throwing_.end() || !surface_.is_trusting()) continue;
+    if (!at->second.empty())
+      all.push_back(
+          {Rule::failures_are_confirmed, m.shown(),
+           fmt::format("throws {} from a method that it calls, and never returns", at->second),
+           m.method, m.pattern});
+    else if (unless_returning_.contains(&m))
+      all.push_back(
+          {Rule::failures_are_confirmed, m.shown(), unless_returning_.at(&m), nullptr, m.pattern});
+  }
   return all;
 }
 
 void Search::add_grounds(Evidence& to) const {
   to.helpers = surface_.helpers();
   if (paths_.has_cut_lengths())
-    to.bounds.insert(fmt::format("chosen array lengths up to {}", kChosenLength));
+    to.bounds.insert(fmt::format("chosen array lengths up to {}{}", kChosenLength,
+                                 paths_.has_raised_lengths() ? " or the least possible" : ""));
   if (has_comparator_) to.bounds.insert("the reverse order as comparator");
   if (!surface_.encapsulated().empty())
     to.trusted.insert(
         {"encapsulated", "callers write no field, read only public ones and construct no node: " +
-                             first_few(surface_.encapsulated())});
-  if (has_nulls_)
-    to.trusted.insert({"non-null-arguments", "callers pass null only to @Nullable parameters"});
+                             without_twins(first_few(surface_.encapsulated()))});
+  const OpaqueSteps& steps = paths_.opaque();
+  if (has_nulls_ || (has_left_null_ && (!stop_.empty() || is_void())))
+    to.trusted.insert({"non-null-arguments",
+                       fmt::format("callers pass null only to @Nullable parameters{}",
+                                   steps.has_called_back() ? ", and no callback returns it" : "")});
+  if (steps.has_called_back())
+    to.trusted.insert({"lawful-callbacks",
+                       "a callback returns any value, does not throw, and does not call back"});
+  if (steps.has_used_agreement())
+    to.trusted.insert({"consistent-order", "compareTo returns 0 exactly for equal elements"});
   if (has_iterators_)
-    to.trusted.insert({"careful-iteration",
-                       "next follows a true hasNext, remove follows next, and a write ends the use "
-                       "of other iterators, unless it is in a query such as get"});
-  if (const auto method = with_effects_in_assertion(surface_))
     to.trusted.insert(
-        {"assertions", fmt::format("assertions are enabled in {}, as with java -ea", *method)});
+        {"careful-iteration",
+         "next follows a true hasNext, and previous a true hasPrevious, with no write between them "
+         "but the iterator's add, set or remove; remove follows either; and a write ends the use "
+         "of "
+         "other iterators, unless its method has the name of a query of the JDK, such as get"});
+  if (const auto method = with_effects_in_assertion(surface_))
+    to.trusted.insert({"assertions", fmt::format("assertions are enabled in {}, as with java -ea",
+                                                 without_twins(*method))});
   if (paths_.coverage().has_recursion())
     to.trusted.insert(
         {"shallow-recursion", "recursion over a finite structure does not overflow the stack"});
@@ -183,6 +252,8 @@ std::string_view Search::reason_to_stop() {
   if (surface_.is_trusting() && shared_.failures.has_bug() && !work_at_bug_) work_at_bug_ = work();
   if (shared_.failures.are_suspects_confirmed())
     stop_ = "calls had reached every failure";
+  else if (shared_.has_difference)
+    stop_ = "the search had found a difference";
   else if (work_at_bug_ && work() > *work_at_bug_ + kWorkAfterBug)
     stop_ = "the search had found a bug";
   else if (work() > most_work_)
@@ -193,7 +264,12 @@ std::string_view Search::reason_to_stop() {
 }
 
 void Search::note(const Member& m, Obstacle obstacle) {
+  if (m.is_excluded) {
+    if (!m.is_observer) found_.unfollowed.insert(m.shown());
+    return;
+  }
   obstacle.what = m.shown();
+  obstacle.pattern = m.pattern;
   if (m.is_observer) obstacle.only_for = m.method;
   note(std::move(obstacle));
 }
@@ -207,11 +283,19 @@ void Search::note(Obstacle obstacle) {
 
 Evidence close(callers::Api& api, const drivers::Drivers& drivers, const Request& request) {
   Shared shared{request, {api, request}, {request.owner}};
+  if (request.other) shared.held.insert(twin_name(request.owner));
   Evidence found;
   const auto learned = [&] { return std::pair(shared.held.size(), shared.has_one_bin); };
   for (std::pair<std::size_t, bool> before; std::exchange(before, learned()) != learned();)
     found = search_once(api, drivers, shared);
+  found.covered = shared.covered;
+  found.costly = shared.costly;
+  found.is_of_pair = request.other.has_value();
   shared.failures.tell(found);
+  for (Obstacle& one : found.obstacles) {
+    one.what = without_twins(one.what);
+    one.why = without_twins(one.why);
+  }
   return found;
 }
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// One search on one surface. search.cpp has the fixpoint and its bounds, and moves.cpp the successors of a state.
+// One search on one surface. search.cpp has the fixpoint and its bounds, moves.cpp the successors of a state, covered.cpp
+// what holds although the class is open, and differences.cpp what a pair adds.
 #pragma once
 
 #include "failures.hpp"
 #include "operands.hpp"
+#include "results.hpp"
 
 namespace heapsum::closure {
 
@@ -11,9 +13,15 @@ namespace heapsum::closure {
 struct Shared {
   const Request& request;
   Failures failures;
-  std::set<std::string> held;  // classes
-  task::Work work = 0;         // of the earlier searches
-  bool has_one_bin = false;    // as in OpaqueSteps
+  std::set<std::string> held;                        // classes
+  task::Work work = 0;                               // of the earlier searches
+  bool has_one_bin = false;                          // as in OpaqueSteps
+  std::set<std::string> held_by_old{request.owner};  // those classes that are not only of twins
+  Covered covered{};                                 // the best so far
+  Counters::Names counters{};
+  std::set<std::string> costly{};     // as in Evidence
+  bool has_difference = false;        // a JVM has confirmed it
+  std::size_t replays_with_null = 0;  // of differences
 };
 
 class Search {
@@ -44,30 +52,55 @@ class Search {
   std::string_view reason_to_stop();
   void note(const Member& m, Obstacle obstacle);
   void note(Obstacle obstacle);
+  [[nodiscard]] bool is_driven(const Member& m) const;
+  [[nodiscard]] bool has_never_run(const Member& m) const;
+  /// Returns the obstacles that only the end of a search shows: exceptions that are refusals only if a member never returns.
+  [[nodiscard]] std::vector<Obstacle> obstacles_of_throws() const;
+
+  // covered.cpp
+  void note_covered(const std::set<const Member*>& called, std::uint32_t nodes);
+  void note_plain_progress();
+  [[nodiscard]] Frontier::HeadStart head_start() const;
+  void note_lost_state(const Move& by, Obstacle obstacle);
 
   // moves.cpp
   void enter(std::size_t state);
-  void expand(std::size_t state);
+  void expand(Frontier::Turn turn);
   bool keeps_invariants(std::size_t state);
   bool is_due(const Member& m);
+  bool may_wait(const Move& move);
+  bool is_in_turn(const Move& move, Frontier::Turn turn);
   void call(Move move);
   void make(const Move& move);
-  [[nodiscard]] std::optional<ExprId> item_of(const Member& m) const;
-  std::vector<Run> after_test(ExprId item, const Move& move);
+  std::vector<Run> ends_of(const Move& move, const Start& start);
   /// Returns the paths without an obstacle.
   std::vector<Run> paths_of(const Move& move);
   void note_obstacle(const Run& run, const Move& move);
   bool has_new_constants(Run& run);
-  void go_on(const Run& run, Move move);
+  void go_on(Run& run, Move move);
+  /// Returns the object that the caller keeps after the call, or null.
+  Location kept_result(const Run& run, const Move& move);
   void note_throw(const Run& run, const Move& move);
   /// Returns whether the caller can keep the object and use it.
   bool hand_out(const Run& run, const Move& move, Location object);
+  bool is_only_read(const Run& run, Location handle, Reach reach);
   /// Adds the state with these roots, and those in which the caller also keeps a handle that they do not reach.
   void keep(const Run& run, const Move& move, const Held& roots, Location result = {});
   /// Returns the objects that the state holds.
   Held add(const Run& run, Move move, Held roots, Location result);
-  void follow_iterator(const Run& run, Location handle, Location result, Move& move, Facts& facts);
-  void note_counter(FieldOf field);
+  void follow_iterators(const Run& run, const Held& held, Location result, Move& move,
+                        Facts& facts);
+  [[nodiscard]] callers::IteratorUse use_after(const Move& move, Location handle,
+                                               Location result) const;
+
+  // differences.cpp
+  /// Returns false if the search does not go on from this end of a call.
+  bool compare_versions(Run& run, Move& move);
+  bool is_confirmed(const Move& last, OtherVersion::Caller caller);
+  /// Repeats the moves without forgetting anything. Returns the first run whose last call differs, with that on its path.
+  std::optional<Run> repeated(const Start& start, std::span<const Move* const> moves,
+                              task::Work most);
+  void add_pair_evidence(Evidence& to) const;
 
   Shared& shared_;
   const Request& request_ = shared_.request;
@@ -76,7 +109,7 @@ class Search {
   const bool are_apart_ = surface_.keeps_objects_apart();
   World world_;
   Constants constants_{world_};
-  States states_{world_, constants_};
+  States states_{world_, constants_, shared_.counters};
   Paths paths_{world_};
   Operands operands_{world_, paths_};
   Frontier frontier_{};
@@ -91,8 +124,15 @@ class Search {
   /// Exceptions by which a member may only say that it is never supported.
   std::map<const Member*, std::string> unless_returning_{};
   std::set<std::string> inert_{}, bounded_{}, attached_{};  // classes
+  std::set<const Member*> called_{}, called_plainly_{};
+  std::uint32_t plain_nodes_ =
+      0;  // up to this size, the plain members have run in all their states
+  bool has_lost_state_ = false, has_lost_plain_state_ = false;
+  std::map<const Member*, std::pair<std::size_t, std::size_t>>
+      differing_{};  // the number of states in which it may differ, and the last of them
   bool must_restart_ = false, has_comparator_ = false;
   bool has_nulls_ = false, has_iterators_ = false;  // the careful caller has left something out
+  bool has_left_null_ = false;                      // a call with null waits for a later turn
   std::string_view stop_{};
   Evidence found_{request_.owner};
 };

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state.hpp"
 
+#include <utility>
+
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/semantics/breadth_first.hpp>
 
 #include "numbers.hpp"
@@ -33,25 +36,37 @@ std::vector<NumberTerm> with_landmarks(std::vector<NumberTerm> symbols, const Fo
 
 class StateWriter {
  public:
-  StateWriter(World& world, const Constants& constants, const std::set<FieldOf>& counters,
-              const Run& run)
+  StateWriter(World& world, const Constants& constants, Counters& counters, const Run& run)
       : world_(world), constants_(constants), counters_(counters), run_(run) {}
 
   State state(const Held& held, std::uint32_t bound) && {
     state_.held.assign(held.begin(), held.begin() + kRoots);
     for (std::uint32_t n = 0; n < kRoots; ++n) add_link(n, held.at(n));
+    is_in_new_version_ = true;
+    for (std::uint32_t n = 0; n < kRoots && world_.surface().is_pair(); ++n)
+      add_link(static_cast<std::uint32_t>(kRoots) + n, run_.pair.twin_of(held[n]));
     state_.further_held = (held[1].is_null() ? 0U : 1U) + (held[kHandle].is_null() ? 0U : 1U);
     add({Kind::statics});
     const semantics::Object& statics = run_.config.heap[kStatics];
-    for (std::uint32_t f = 0; f < statics.fields.size(); ++f)
-      if (world_.facts(FieldSlot(f)).is_state) add_field(statics, f);
-    std::vector<std::size_t> handles;
+    for (std::uint32_t f = 0; f < statics.fields.size(); ++f) {
+      if (!world_.facts(FieldSlot(f)).is_state) continue;
+      is_in_new_version_ = is_twin(world_.facts(FieldSlot(f)).name);
+      add_field(statics, f);
+    }
+    std::vector<Location> reached;
     objects_.walk([&](Location l, std::size_t number) {
-      add_object(l);
-      if (std::ranges::count(held, l) == 0 || std::ranges::count(state_.held, l) > 0) return;
-      handles.push_back(number);
-      state_.held.push_back(l);
+      is_in_new_version_ = are_new_[number];
+      add_object(reached.emplace_back(l));
     });
+    std::vector<std::pair<std::size_t, std::size_t>> handles;
+    for (std::size_t n = 0; n < reached.size(); ++n) {
+      const Location l = reached[n];
+      if (std::ranges::count(held, l) == 0 || std::ranges::count(state_.held, l) > 0) continue;
+      const auto twin = std::ranges::find(reached, run_.pair.twin_of(l));
+      if (twin == reached.end()) continue;
+      handles.emplace_back(n, twin - reached.begin());
+      state_.held.push_back(l);
+    }
     world_.count_steps(kStepsOfCell * state_.form.size() + symbols_.size() * symbols_.size());
     if (symbols_.size() > kMostSymbols) state_.flaw = "has too many unknown values";
     if (state_.size <= bound && state_.flaw.empty())
@@ -76,8 +91,9 @@ class StateWriter {
     const ClassFacts& of = world_.facts(object.of);
     const bool is_node = !of.is_array && (!of.is_jdks || of.name.find('$') != std::string::npos);
     const std::uint32_t in_tables = world_.objects_in_tables(object.of);
-    if (is_node && ++counts_[object.of] > state_.size + in_tables) {
-      state_.size = counts_[object.of] - in_tables;
+    std::uint32_t& count = counts_[{object.of, is_in_new_version_}];
+    if (is_node && ++count > state_.size + in_tables) {
+      state_.size = count - in_tables;
       state_.largest = object.of;
     }
     const auto slots = static_cast<std::uint32_t>(object.fields.size());
@@ -119,11 +135,14 @@ class StateWriter {
     add({.kind = is_constant ? Kind::constant : Kind::link,
          .slot = slot,
          .value = static_cast<std::int64_t>(is_constant ? l.index() : objects_.reach(l).number)});
+    if (!is_constant && std::cmp_equal(state_.form.back().value, are_new_.size()))
+      are_new_.push_back(is_in_new_version_);
   }
 
   void add_number(ClassId of, std::uint32_t slot, NumberTerm n) {
-    const bool is_counter = !counters_.empty() && counters_.contains(field_at(world_, of, slot));
-    if (!is_counter) n = settled(world_, run_, n);
+    const bool is_counter = counters_.has(field_at(world_, of, slot));
+    // The copy of a counter, such as an iterator's, keeps its symbol.
+    if (!is_counter && !is_count(world_.terms(), run_, n)) n = settled(world_, run_, n);
     if (is_counter || !n.is_literal()) {
       if (slot == 0 && world_.facts(of).is_array) state_.flaw = "has an array of unknown length";
       return add_symbol(slot, n);
@@ -139,11 +158,13 @@ class StateWriter {
 
   World& world_;
   const Constants& constants_;
-  const std::set<FieldOf>& counters_;
+  Counters& counters_;
   const Run& run_;
   State state_{};
   semantics::BreadthFirst<Location> objects_{};
-  std::map<ClassId, std::uint32_t> counts_{};
+  std::vector<bool> are_new_{};  // by the number of an object: the new version has reached it first
+  bool is_in_new_version_ = false;
+  std::map<std::pair<ClassId, bool>, std::uint32_t> counts_{};
   std::vector<NumberTerm> symbols_{};
   std::vector<std::size_t> elements_{};
 };
@@ -157,7 +178,10 @@ class StateReader {
   Start start(const Form& form, const Facts& facts) && {
     for (const Cell& cell : form) read(cell);
     world_.count_steps(kStepsOfCell * form.size());
-    for (const std::size_t n : facts.handles) held_.push_back(Location::made(first_ + n));
+    for (const auto& [n, twin] : facts.handles) {
+      held_.push_back(Location::made(first_ + n));
+      if (twin != n) run_.pair.twins[held_.back()] = Location::made(first_ + twin);
+    }
     run_.relations = facts.elements;
     run_.symbols_of_state = run_.symbols;
     assume_order(world_, run_, with_landmarks(symbols_, form), facts.numbers);
@@ -196,7 +220,9 @@ class StateReader {
   }
 
   void put(const Cell& cell, Value v) {
-    if (current_.is_null())
+    if (current_.is_null() && cell.slot >= kRoots)
+      run_.pair.twins[held_.at(cell.slot - kRoots)] = location_of(v);
+    else if (current_.is_null())
       held_.at(cell.slot) = location_of(v);
     else if (run_.is_opaque(current_))
       run_.elements.push_back({current_, std::get<NumberTerm>(v)});
@@ -214,6 +240,27 @@ class StateReader {
 
 }  // namespace
 
+Counters::Names::key_type Counters::name_of(FieldOf field) {
+  const auto [of, slot] = field;
+  const ClassFacts& facts = world_.facts(of);
+  if (facts.is_array) return {facts.name, slot == 0 ? "length" : "elements of arrays"};
+  const std::string owner =
+      lower::origin_of(world_.program(), world_.names(), of, FieldSlot(slot)).owner;
+  return {facts.name + " " + owner, world_.name_of(of, FieldSlot(slot))};
+}
+
+bool Counters::has(FieldOf field) {
+  if (names_.empty()) return false;
+  const auto [at, is_new] = known_.try_emplace(field);
+  if (is_new) at->second = names_.contains(name_of(field));
+  return at->second;
+}
+
+void Counters::add(FieldOf field) {
+  names_.insert(name_of(field));
+  known_.clear();
+}
+
 State States::after(const Run& run, const Held& held, std::uint32_t bound) {
   return StateWriter(world_, constants_, counters_, run).state(held, bound);
 }
@@ -222,7 +269,7 @@ Start States::start_in(const Form& form, const Facts& facts) {
   return StateReader(world_, constants_.heap()).start(form, facts);
 }
 
-std::optional<FieldOf> States::find_counter(const Form& form) {
+bool States::find_counters(const Form& form) {
   Form shape = form;
   std::erase_if(shape, [](const Cell& cell) { return cell.kind == Kind::literal; });
   auto& seen = values_[std::move(shape)];
@@ -242,11 +289,13 @@ std::optional<FieldOf> States::find_counter(const Form& form) {
       continue;
     grown.insert(field);
     if (seen[field].size() <= most) continue;
-    counters_.insert(field);
+    counters_.add(field);
+    for (const auto& [other, values] : seen)
+      if (world_.surface().is_pair() && values.size() >= most) counters_.add(other);
     values_.clear();
-    return field;
+    return true;
   }
-  return {};
+  return false;
 }
 
 }  // namespace heapsum::closure

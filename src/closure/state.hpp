@@ -31,29 +31,29 @@ struct Cell {
   auto operator<=>(const Cell&) const = default;
 };
 
-/// The held objects, the static fields, and then the objects in breadth-first order.
+/// The held objects, their twins, the static fields, and then the objects in breadth-first order.
 using Form = std::vector<Cell>;
 
 struct Facts {
   Relations elements{}, numbers{};
-  std::vector<std::size_t>
-      handles{};  // the numbers of the objects that were handed out, in ascending order
-  bool lacks_element = false;  // the detached handle is an iterator that has not just advanced
-  bool has_next = false;       // it has said so, and has not advanced since
+  /// The numbers of the objects that were handed out, in ascending order, each with that of its twin.
+  std::vector<std::pair<std::size_t, std::size_t>> handles{};
+  callers::IteratorUse iterator{};  // of the detached handle
 
   /// Both belong to one form. A caller with more handles can do all that one with fewer can.
   [[nodiscard]] bool implies(const Facts& other) const {
     return elements.implies(other.elements) && numbers.implies(other.numbers) &&
            std::ranges::includes(other.handles, handles) &&
-           (lacks_element || !other.lacks_element) && (other.has_next || !has_next);
+           iterator.allows_no_more_than(other.iterator);
   }
 };
 
 struct State {
   Form form{};
-  Facts facts{};                   // empty if the size is above the bound
-  std::uint32_t size = 0;          // the most objects of one class, beside those of initializers
-  ClassId largest{};               // that class
+  Facts facts{};  // empty if the size is above the bound
+  std::uint32_t size =
+      0;              // the most objects of one class in one version, beside those of initializers
+  ClassId largest{};  // that class
   std::uint32_t further_held = 0;  // objects, beside the first instance
   std::string_view flaw{};         // why no search can go on from it
   Held held{};                     // in the heap of the run
@@ -67,22 +67,40 @@ struct Start {
   Held held{};
 };
 
+/// The fields of which states keep only the order. They go by their names, so that the next search knows them from its start.
+class Counters {
+ public:
+  using Names = std::set<std::pair<std::string, std::string>>;
+  Counters(World& world, Names& names) : world_(world), names_(names) {}
+
+  bool has(FieldOf field);
+  void add(FieldOf field);
+
+ private:
+  Names::key_type name_of(FieldOf field);
+
+  World& world_;
+  Names& names_;
+  std::map<FieldOf, bool> known_{};
+};
+
 class States {
  public:
-  States(World& world, Constants& constants) : world_(world), constants_(constants) {}
+  States(World& world, Constants& constants, Counters::Names& counters)
+      : world_(world), constants_(constants), counters_(world, counters) {}
 
   /// Returns a state that covers the end of the run.
   State after(const Run& run, const Held& held, std::uint32_t bound);
   Start start_in(const Form& form, const Facts& facts);
 
-  /// Returns a field if it has had so many values in one shape that it seems to grow without a bound. From then on, states keep
-  /// only the order of its values.
-  std::optional<FieldOf> find_counter(const Form& form);
+  /// Returns whether a field has had so many values in one shape that it seems to grow without a bound. It is a counter from then
+  /// on. In a pair, so are the fields that have grown in step with it, and they share a symbol.
+  bool find_counters(const Form& form);
 
  private:
   World& world_;
   Constants& constants_;
-  std::set<FieldOf> counters_{};
+  Counters counters_;
   std::map<Form, std::map<FieldOf, std::set<std::int64_t>>> values_{};  // by shape
 };
 

@@ -49,23 +49,27 @@ std::string class_in(const std::string& descriptor) {
 std::string Member::shown() const {
   const std::string of = drivers::short_name(
       callable.name.owner == classfile::kObject ? receiver : callable.name.owner);
-  if (method == nullptr) return of + "." + callable.name.name;
+  if (method == nullptr) return without_twins(of + "." + callable.name.name);
   std::vector<std::string> types;
   for (const classfile::FieldType& type : method->type->parameters) {
     const std::string name = java_name(type);
     types.push_back(name.substr(name.find_last_of(".$") + 1));
   }
-  return method->name == "<init>"
-             ? fmt::format("new {}({})", of, fmt::join(types, ", "))
-             : fmt::format("{}.{}({})", of, method->name, fmt::join(types, ", "));
+  return without_twins(method->name == "<init>"
+                           ? fmt::format("new {}({})", of, fmt::join(types, ", "))
+                           : fmt::format("{}.{}({})", of, method->name, fmt::join(types, ", ")));
 }
 
 Surface::Surface(callers::Api& api, const Request& request, const std::set<std::string>& held)
     : api_(api), request_(request), held_(held) {
-  if (is_trusting()) nodes_ = callers::nodes_of(api, request.owner);
-  // Callers construct a class that links to itself.
-  if (is_node(request.owner)) nodes_.clear();
-  for (const std::string& name : held) add_inside(name);
+  for (const std::string& name : held) {
+    std::set<std::string> nodes;
+    if (is_trusting() && is_owner(name)) nodes = callers::nodes_of(api, name);
+    // Callers construct a class that links to itself.
+    if (!nodes.contains(name)) nodes_.merge(nodes);
+    // An iterator of the JDK is only used. The rest of its nest is no part of the structure.
+    if (!is_foreign_iterator(name)) add_inside(name);
+  }
   calls_ = std::make_unique<analysis::CallGraph>(api.hierarchy(),
                                                  std::vector(inside_.begin(), inside_.end()));
   for (const std::string& name : inside_) add_statics(*api.find(name));
@@ -90,6 +94,8 @@ Surface::Surface(callers::Api& api, const Request& request, const std::set<std::
   for (Member& m : members_) m.is_observer = observers.has(m);
   for (const std::string& name : inside_) note_inheritable(*api.find(name), observers);
   for (Member& m : members_) add_makers(m);
+  describe_members();
+  if (is_pair()) note_lost_interfaces();
   for (const std::string& name : request.invariants) add_invariant(name);
 }
 
@@ -194,7 +200,7 @@ void Surface::add_statics(const ClassFile& c) {
       members_.push_back({callable_of(Opcode::invokespecial, name, m), {}, &c, &m});
   }
   for (const classfile::Field& f : c.fields)
-    if (f.flags.is_static() && is_accessible(c, f.flags) && holds_state(f))
+    if (f.flags.is_static() && is_accessible(c, f.flags) && (holds_state(f) || is_pair()))
       members_.push_back({callable_of(Opcode::getstatic, name, f)});
 }
 
@@ -210,13 +216,34 @@ void Surface::add_method(Member m, Uses& to) const {
 
 void Surface::add_field(const Member& read, const classfile::Field& f, Uses& to) const {
   if (!f.flags.is_final()) to.writable.insert(read.shown());
-  if (holds_state(f) && (f.flags.is_final() || is_trusting())) to.members.push_back(read);
+  if (is_pair() || (holds_state(f) && (f.flags.is_final() || is_trusting())))
+    to.members.push_back(read);
+}
+
+bool Surface::is_foreign_iterator(const std::string& name) const {
+  return is_of_the_runtime(name) && classfile::top_level(name) != classfile::top_level(owner()) &&
+         callers::is_iterator(api_.hierarchy(), name);
+}
+
+bool Surface::is_returned_as(const std::string& type) const {
+  const auto returns_it = [&](const classfile::Method& m) {
+    return m.type->returns && m.type->returns->class_name == type && !m.flags.is_private();
+  };
+  return std::ranges::any_of(held_, [&](const std::string& name) {
+    return std::ranges::any_of(api_.hierarchy().above_of(name), [&](const Klass* k) {
+      return k->file != nullptr && std::ranges::any_of(k->file->methods, returns_it);
+    });
+  });
 }
 
 Surface::Uses Surface::uses_of(const std::string& name) const {
   Uses all;
   std::set<const classfile::Field*> seen;
   for (const auto& [view, c] : views_of(api_.hierarchy(), name)) {
+    // No caller casts the JDK's iterator to a type that the class has not declared.
+    if (is_foreign_iterator(name) && view->name != "java/util/Iterator" &&
+        !is_returned_as(view->name))
+      continue;
     const Opcode opcode = view->is_interface() ? Opcode::invokeinterface : Opcode::invokevirtual;
     for (const classfile::Method& m : c->methods) {
       if (!is_accessible(*c, m.flags) || m.flags.is_static() || m.name == "<init>") continue;
@@ -224,9 +251,14 @@ Surface::Uses Surface::uses_of(const std::string& name) const {
       // Resolution may prefer the JDK's interface to a default method that overrides it.
       if (runs && runs->owner->is_interface() && m.code)
         runs = {&api_.hierarchy().find(std::string(c->name)), &m};
-      if (runs && !is_mere_caller(*runs->owner))
-        add_method({callable_of(opcode, view->name, m), name, runs->owner->file, runs->method},
-                   all);
+      if (!runs || (is_mere_caller(*runs->owner) && !(is_pair() && is_declared_inside(m))))
+        continue;
+      add_method({.callable = callable_of(opcode, view->name, m),
+                  .receiver = name,
+                  .owner = runs->owner->file,
+                  .method = runs->method,
+                  .is_default = is_mere_caller(*runs->owner)},
+                 all);
     }
     for (const classfile::Field& f : c->fields) {
       if (is_accessible(*c, f.flags) && !f.flags.is_static() && seen.insert(&f).second)

@@ -12,6 +12,7 @@
 #include <heapsum/callers/protocol.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/closure/closure.hpp>
+#include <heapsum/closure/twins.hpp>
 #include <heapsum/drivers/call_drivers.hpp>
 
 #include <fmt/format.h>
@@ -37,7 +38,16 @@ struct Member {
   std::map<std::size_t, std::vector<std::size_t>> makers{};
   std::string invariant{};  // if set, it is no call of a caller, and must return true
   IteratorCall protocol = IteratorCall::other;
+  bool is_excluded = false;
+  /// It takes only values and elements, and returns no view but an iterator or the keys.
+  bool is_plain = false;
+  bool returns_no_handle = false;
+  /// In a pair: the JDK has it for every such object. It runs only if the other version has its own.
+  bool is_default = false;
+  std::string pattern{};  // for --exclude
 
+  /// The same for a member of the other version.
+  [[nodiscard]] std::string signature() const;
   /// "Line.at(int)"
   [[nodiscard]] std::string shown() const;
 };
@@ -56,6 +66,20 @@ class Surface {
   [[nodiscard]] const std::vector<drivers::Callable>& makers() const { return makers_; }
   /// Only public calls count, under the trusted facts of --inputs built.
   [[nodiscard]] bool is_trusting() const { return request_.aim == Aim::any_failure; }
+  [[nodiscard]] bool is_pair() const { return request_.other.has_value(); }
+  /// The class is the owner or its twin.
+  [[nodiscard]] bool is_owner(const std::string& name) const {
+    return without_twins(name) == request_.owner;
+  }
+  [[nodiscard]] bool excludes(const std::string& of, std::string_view method) const {
+    return request_.is_excluded && request_.is_excluded(without_twins(of), method);
+  }
+  /// In a pair: the versions differ in a method of the class that has this lowered name.
+  [[nodiscard]] bool has_changed(const std::string& of, std::string_view lowered) const;
+  /// In a pair: objects of these classes with the same fields answer each call alike.
+  [[nodiscard]] bool behave_alike(const std::string& was, const std::string& now) const;
+  /// Returns the member of the new version for a receiver of this class, which is empty if there is none; null if it has none.
+  [[nodiscard]] const Member* twin_of(const Member& m, const std::string& receiver) const;
   /// With --inputs built: callers keep the protocol on objects of the class.
   [[nodiscard]] bool is_iterator(const std::string& name) const {
     return iterators_.contains(name);
@@ -97,6 +121,12 @@ class Surface {
   [[nodiscard]] Uses uses_of(const std::string& name) const;
   [[nodiscard]] bool is_taken(const std::string& name, const Member& by) const;
   [[nodiscard]] bool is_idle_constructor(const Member& m) const;
+  [[nodiscard]] bool is_declared_inside(const classfile::Method& m) const;
+  [[nodiscard]] bool is_foreign_iterator(const std::string& name) const;
+  [[nodiscard]] bool is_returned_as(const std::string& type) const;
+  [[nodiscard]] bool is_reached_through(const std::string& name, const Member& m) const;
+  [[nodiscard]] bool is_inherited_anew(const Member& m) const;
+  void note_lost_interfaces();
   void add_method(Member m, Uses& to) const;
   void add_field(const Member& read, const classfile::Field& f, Uses& to) const;
   void mark_internal();
@@ -111,6 +141,7 @@ class Surface {
   bool is_left_to_trust(const Member& m);
   void add_equals();
   void add_protocol();
+  void describe_members();
   void add_invariant(const std::string& name);
 
   callers::Api& api_;

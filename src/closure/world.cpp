@@ -14,6 +14,20 @@ namespace {
 // A path that reaches one of these is an obstacle.
 constexpr std::uint32_t kIterations = 40, kKnownIterations = 1100;
 
+/// The type is primitive, a value, or a final class of the program whose fields are final and of such types.
+bool is_immutable(callers::Api& api, const classfile::FieldType& type, int depth = 3) {
+  if (type.is_array()) return false;
+  const std::string name(type.class_name);
+  if (name.empty() || is_plain_value(name)) return true;
+  const classfile::ClassFile* c = api.find(name);
+  if (depth == 0 || c == nullptr || classfile::is_of_the_runtime(name) || !c->flags.is_final() ||
+      !analysis::is_among(c->super_name.value_or(""), "java/lang/Object java/lang/Record"))
+    return false;
+  return std::ranges::all_of(c->fields, [&](const classfile::Field& f) {
+    return f.flags.is_static() || (f.flags.is_final() && is_immutable(api, f.type, depth - 1));
+  });
+}
+
 }  // namespace
 
 World::World(const Surface& surface, std::shared_ptr<const programs::Target> menu,
@@ -54,6 +68,11 @@ const ClassFacts& World::facts(ClassId of) {
          .is_builder = name == "java/lang/StringBuilder" || name == "java/lang/StringBuffer" ||
                        name == "java/util/StringJoiner",
          .is_lambda = role == Role::lambda});
+    if (const classfile::ClassFile* c =
+            role == Role::declared && !name.empty() ? surface_.api().find(name) : nullptr) {
+      classes_.back().is_iterator = callers::is_iterator(surface_.api().hierarchy(), name);
+      classes_.back().is_enum = c->flags.is_enum();
+    }
   }
   return classes_[of.index()];
 }
@@ -74,9 +93,8 @@ StaticFacts World::look_up(FieldSlot slot) {
   StaticFacts all{drivers::short_name(owner) + "." + origin.name, true};
   const classfile::ClassFile* c = surface_.api().find(owner);
   if (c == nullptr) return all;
-  const auto is_fixed = [](const classfile::Field& f) {
-    return f.flags.is_final() && !f.type.is_array() &&
-           (!f.type.is_reference() || is_plain_value(f.type.class_name));
+  const auto is_fixed = [&](const classfile::Field& f) {
+    return f.flags.is_final() && is_immutable(surface_.api(), f.type);
   };
   const bool has_fixed_objects = std::ranges::all_of(
       c->fields, [&](const classfile::Field& f) { return f.flags.is_static() || is_fixed(f); });
@@ -88,6 +106,23 @@ StaticFacts World::look_up(FieldSlot slot) {
                            : all.can_change;
     }
   return all;
+}
+
+std::string World::name_of(ClassId of, FieldSlot slot) const {
+  std::string name = lower::origin_of(program(), names(), of, slot).name;
+  return name.empty() ? syntax::field(program(), of, slot).name : name;
+}
+
+std::optional<FieldSlot> World::slot_of(const semantics::Object& object,
+                                        std::string_view name) const {
+  for (std::size_t f = object.fields.size(); f-- > 0;)
+    if (name_of(object.of, FieldSlot(f)) == name) return FieldSlot(f);
+  return {};
+}
+
+Value World::field(const semantics::Object& object, std::string_view name) const {
+  const auto slot = slot_of(object, name);
+  return slot ? object.fields[slot->index()] : Value(Reference());
 }
 
 std::uint32_t World::line_of(ExprId at) const {

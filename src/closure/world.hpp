@@ -34,6 +34,8 @@ struct ClassFacts {
   bool is_value = false;    // a string or a box
   bool is_builder = false;  // of strings
   bool is_lambda = false;
+  bool is_iterator = false;
+  bool is_enum = false;
 };
 
 struct StaticFacts {
@@ -61,6 +63,12 @@ class World {
 
   const ClassFacts& facts(ClassId of);
   const StaticFacts& facts(FieldSlot of_statics);
+  /// Returns the Java name of a field, if it has one. The class is no array.
+  [[nodiscard]] std::string name_of(ClassId of, FieldSlot slot) const;
+  /// Returns the last field of that name; a blank value if the object has none.
+  [[nodiscard]] Value field(const semantics::Object& object, std::string_view name) const;
+  [[nodiscard]] std::optional<FieldSlot> slot_of(const semantics::Object& object,
+                                                 std::string_view name) const;
   [[nodiscard]] std::uint32_t line_of(ExprId at) const;
   /// An undecided query counts as yes.
   bool may_hold(const guard::Path& path, Formula f);

@@ -115,7 +115,7 @@ class TracePlanner {
  public:
   TracePlanner(Planner& planner, ElementClass elements) : p_(planner), elements_(elements) {}
 
-  std::optional<Script> script(const std::vector<TracedCall>& calls) && {
+  std::optional<Script> script(const std::vector<TracedCall>& calls) {
     std::set<std::size_t> used;
     for (const TracedCall& call : calls)
       for (const Operand& operand : call.operands)
@@ -131,7 +131,11 @@ class TracePlanner {
         call->may_throw = true;
       }
       if (calls[n].callee.is_container())
-        results_[n] = *call;
+        results_[n] = p_.wish_.is_test && calls[n].callee.opcode == Opcode::anewarray
+                          ? p_.named(described_type(calls[n].callee.result), *call)
+                          : *call;
+      else if (p_.wish_.is_test && n + 1 == calls.size())
+        add_tested(*call, calls);
       else if (used.contains(n) || calls[n].callee.is_field())
         results_[n] = p_.named(described_type(calls[n].callee.result), *call);
       else
@@ -140,8 +144,25 @@ class TracePlanner {
     return p_.builder_.take({});
   }
 
+  jvm::Draws draws{};  // the values of the operands
+
  private:
   using Operand = TracedCall::Operand;
+
+  void add_tested(const Expression& call, const std::vector<TracedCall>& calls) {
+    p_.builder_.add(Statement::Kind::action, call, 0, Role::tested);
+    for (const Operand& one : calls.back().operands)
+      if (one.kind == Operand::Kind::result && calls[one.call].callee.is_container())
+        p_.builder_.add(Statement::Kind::action, results_.at(one.call), 0, Role::observer);
+  }
+
+  /// Strings are in the order of their ranks.
+  void give(const Expression& operand, std::int64_t value) {
+    constexpr std::int64_t kLowest = u'!' - u'a', kHighest = 0xd000;
+    const auto unit = static_cast<char16_t>(u'a' + std::clamp(value, kLowest, kHighest));
+    for (const Operation& o : operand.code)
+      if (o.kind == Operation::Kind::slot) draws[o.number] = {value, {unit}};
+  }
 
   Planner::Value expression(const TracedCall& call) {
     const Callable& callee = call.callee;
@@ -199,7 +220,9 @@ class TracePlanner {
     if (one.kind == Operand::Kind::result) return as(type, results_.at(one.call));
     if (type.name == "java/lang/Comparable")
       type.name = elements_ == ElementClass::integer ? "java/lang/Integer" : "java/lang/String";
-    return p_.value(type, {.depth = 1});
+    Planner::Value any = p_.value(type, {.depth = 1});
+    if (any) give(*any, one.value);
+    return any;
   }
 
   Expression as(const ValueType& type, Expression object) {
@@ -283,23 +306,40 @@ std::optional<Driver> menu_driver(Api& api, const std::string& owner,
   return Driver{nullptr, {{name, *bytes}}, {}};
 }
 
-std::optional<Driver> trace_driver(Api& api, const std::string& owner,
-                                   const std::vector<TracedCall>& calls, ElementClass elements) {
-  std::string key = fmt::format("trace {} ", static_cast<int>(elements));
+namespace {
+
+std::optional<Driver> driver_of_trace(Api& api, DriverWish wish,
+                                      const std::vector<TracedCall>& calls, ElementClass elements) {
+  std::string key = fmt::format("trace {} {} ", static_cast<int>(elements), wish.is_test);
   for (const TracedCall& call : calls) {
     key += fmt::format("{}{}{}", key_of(call.callee), call.throws, call.is_asserted);
-    for (const auto& [kind, earlier] : call.operands)
-      key += fmt::format(" {}:{}", static_cast<int>(kind), earlier);
+    for (const auto& [kind, earlier, value] : call.operands)
+      key += fmt::format(" {}:{}:{}", static_cast<int>(kind), earlier, value);
   }
-  const DriverWish wish{
-      .owner = owner, .method = {}, .has_type_arguments = elements == ElementClass::integer};
+  wish.has_type_arguments = elements == ElementClass::integer;
   FieldUses uses(api);
   SizeParameters sizes(api);
   Planner planner(api, uses, sizes, wish);
-  auto script = TracePlanner(planner, elements).script(calls);
-  auto classes = script ? driver_classes(*script, wish, class_for(owner, key)) : std::nullopt;
+  TracePlanner trace(planner, elements);
+  auto script = trace.script(calls);
+  if (wish.is_test) wish.given = trace.draws;
+  auto classes = script ? driver_classes(*script, wish, class_for(wish.owner, key)) : std::nullopt;
   if (!classes) return {};
-  return Driver{std::make_shared<Script>(*std::move(script)), *std::move(classes), {}};
+  return Driver{std::make_shared<Script>(*std::move(script)), *std::move(classes), wish.given};
+}
+
+}  // namespace
+
+std::optional<Driver> trace_driver(Api& api, const std::string& owner,
+                                   const std::vector<TracedCall>& calls, ElementClass elements) {
+  return driver_of_trace(api, {.owner = owner, .method = {}}, calls, elements);
+}
+
+std::optional<Driver> trace_test(Api& api, const std::string& owner,
+                                 const std::vector<TracedCall>& calls, ElementClass elements) {
+  return driver_of_trace(api,
+                         {.owner = owner, .method = {}, .values = Values::given, .is_test = true},
+                         calls, elements);
 }
 
 }  // namespace heapsum::drivers

@@ -163,6 +163,7 @@ Fuzzed Fuzzer::walk(const WalkWish& wish, const cage::Patience& patience) {
   lines += wish.has_null ? "\nnull\n" : "\n";
   const WalkRestrictions& only = wish.restrictions;
   if (only.compares_only_results) lines += "results\n";
+  if (only.iterates_carefully) lines += "careful\n";
   for (const auto& [word, names] : {std::pair("name", &wish.names),
                                     {"watched", &wish.watched},
                                     {"ignored", &only.ignored},

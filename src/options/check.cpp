@@ -261,7 +261,8 @@ void add_check(CLI::App& check, Check& into, CheckFlags& flags) {
   add_choice(
       check, "--inputs", into.how.has_built_inputs, kInputs,
       "Choose the objects that a Java method gets (default any)\nany: every object of its types, "
-      "also a malformed one\nbuilt: those that sequences of public calls build. Only bugs count, "
+      "also a malformed one\nbuilt: those that sequences of public calls build. It is for classes "
+      "that store elements and do not look into them. Only bugs count, "
       "elements are lawful, and the method of --assume-method must hold after every call");
   add_label_options(check, into.labels, "all");
   for (const char* name : kLabelOptions) only_for_java(check.get_option(name), into.what);

@@ -12,6 +12,7 @@ namespace {
 
 constexpr const char* kEquivExamples = R"(Examples:
   heapsum equiv old/List.java new/List.java           compare the methods that changed
+  heapsum equiv old new --inputs built                can any sequence of public calls differ?
   heapsum equiv old.jar new.jar --accept k,unwind     exit 0 if equivalent within these bounds
   heapsum equiv --git main src/main/java --tests out  compare with a revision, and write tests
   heapsum equiv List.java --entry List.size=count     compare two methods of one program
@@ -27,6 +28,7 @@ const std::map<std::string, EquivFormat> kEquivFormats{
 const std::map<std::string, equiv::Compared> kCompared{{"all", equiv::Compared::all},
                                                        {"result", equiv::Compared::result}};
 const std::map<std::string, bool> kFailingDifferences{{"all", false}, {"bug", true}};
+const std::map<std::string, bool> kInputsOfEquiv{{"any", false}, {"built", true}};
 const std::map<std::string, bool> kRaising{{"auto", true}, {"fixed", false}};
 const std::map<std::string, testgen::JUnit> kJUnitOfEquiv{{"4", testgen::JUnit::four},
                                                           {"5", testgen::JUnit::five}};
@@ -100,6 +102,34 @@ void add_comparing(CLI::App& command, Equiv& into) {
             "Work on N methods in parallel; the result is the same", kJobs);
 }
 
+void add_built_inputs(CLI::App& command, Equiv& into) {
+  only_for_java(
+      add_choice(
+          command, "--inputs", into.how.has_built_inputs, kInputsOfEquiv,
+          "Choose the objects that a Java method gets (default any)\nany: every object of its "
+          "types, also a malformed one\nbuilt: those that sequences of public calls build. It "
+          "is for classes that store elements and do not look into them, and their fields may "
+          "differ"),
+      into.what.before);
+  only_for_java(command
+                    .add_option("--exclude", into.how.excluded,
+                                "With --inputs built, do not compare the classes or methods that "
+                                "match; may be repeated")
+                    ->type_name("PATTERN")
+                    ->allow_extra_args(false),
+                into.what.before);
+}
+
+void settle_built_inputs(const CLI::App& command, const equiv::Settings& how) {
+  if (!how.has_built_inputs && !how.excluded.empty())
+    throw CLI::ValidationError("--exclude needs --inputs built");
+  for (const char* name : {"--entry", "--ignore-field", "--assume-method", "--unknown", "--calls"})
+    if (how.has_built_inputs && command.count(name) > 0)
+      throw CLI::ValidationError(fmt::format("--inputs built and {} exclude each other", name));
+  if (how.has_built_inputs && how.compared != equiv::Compared::all)
+    throw CLI::ValidationError("--inputs built and --compare result exclude each other");
+}
+
 void settle_versions(equiv::Sources& what) {
   std::string& entry = what.before.entry;
   if (const std::size_t equals = entry.find('='); equals != std::string::npos) {
@@ -132,6 +162,7 @@ void add_equiv(CLI::App& command, Equiv& into) {
   command.footer(kEquivExamples);
   add_versions(command, into.what);
   add_comparing(command, into);
+  add_built_inputs(command, into);
   add_replay(command, into.how.trust, into.what.before, "differences");
   only_for_java(
       add_choice(command, "--fail-on", into.how.needs_calls, kFailingDifferences,
@@ -153,6 +184,7 @@ void add_equiv(CLI::App& command, Equiv& into) {
   add_progress(command, into.progress);
   command.final_callback([&command, &into] {
     settle_versions(into.what);
+    settle_built_inputs(command, into.how);
     settle_raising(command, into);
     into.how.admits_all_calls = admits_all_walks(command);
   });

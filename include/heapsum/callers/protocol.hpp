@@ -14,21 +14,63 @@ namespace heapsum::callers {
 /// The part that a method has in the protocol of an iterator.
 enum class IteratorCall : std::uint8_t {
   other,
-  advances,  // it follows a true test
-  replaces,  // it follows an advance
-  removes,   // it follows an advance, and gives up that element
-  inserts    // it gives up the element of the last advance
+  query,
+  tests_next,
+  tests_previous,
+  advances,  // it follows a true tests_next
+  retreats,  // it follows a true tests_previous
+  replaces,  // it needs an element, which the last move has yielded
+  removes,   // it needs that element, and gives it up
+  inserts    // it gives up that element
 };
+
+inline bool is_move(IteratorCall call) {
+  return call == IteratorCall::advances || call == IteratorCall::retreats;
+}
+inline bool is_test(IteratorCall call) {
+  return call == IteratorCall::tests_next || call == IteratorCall::tests_previous;
+}
+inline bool needs_element(IteratorCall call) {
+  return call == IteratorCall::replaces || call == IteratorCall::removes;
+}
+
+/// The state machine of one iterator: what a careful caller has learned from its calls so far.
+struct IteratorUse {
+  /// An iterator may refuse to change an element that it has replaced.
+  enum class Element : std::uint8_t { none, replaced, yielded };
+  struct End {
+    bool throws = false, writes = false, may_be_true = false;
+  };
+
+  Element element = Element::yielded;
+  bool has_next = false, has_previous = false;
+  bool has_retreated = false;  // so the element is the next one
+
+  static IteratorUse of_new_iterator() { return {Element::none}; }
+  /// The caller may make the call now, without a test before it.
+  [[nodiscard]] bool allows(IteratorCall call) const;
+  [[nodiscard]] IteratorUse after(IteratorCall call, End end) const;
+  [[nodiscard]] bool allows_no_more_than(const IteratorUse& other) const {
+    return element <= other.element && (other.has_next || !has_next) &&
+           (other.has_previous || !has_previous) &&
+           (element == Element::none || has_retreated == other.has_retreated);
+  }
+};
+
+/// A write by this method of another object ends the use of an iterator. One in a query does not, since callers expect none.
+bool ends_iteration(std::string_view method);
 
 /// The class is an Iterator or an Enumeration.
 bool is_iterator(classfile::Hierarchy& classes, const std::string& name);
 /// The method is one of such a class.
 IteratorCall iterator_call(const classfile::Method& m);
-/// Returns "hasNext" for "next". The method advances.
+/// Returns "hasNext" for "next". The method moves the iterator.
 std::string_view test_before(const classfile::Method& m);
 
 /// The method only stores its parameters in fields.
 bool is_plain_setter(const classfile::ClassFile& c, const classfile::Method& m);
+/// The method only returns a field of its receiver.
+bool is_plain_getter(const classfile::Method& m);
 /// Returns the nodes that the structure allocates itself, so that its callers need not.
 std::set<std::string> nodes_allocated_by(Api& api, const std::string& owner);
 

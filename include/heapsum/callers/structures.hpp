@@ -22,6 +22,8 @@ inline bool is_plain_value(std::string_view name) {
 
 /// Returns the class whose states a method of this one runs in: itself, or the one that hands out its objects.
 std::string structure_of(Api& api, const std::string& owner);
+/// The same for --inputs built, where a class inside a linked one is a part of that structure.
+std::string built_structure_of(Api& api, const std::string& owner);
 /// The fields of the class lead to a class outside the JDK, or in its own file, that refers to itself.
 bool is_linked(Api& api, const std::string& owner);
 /// Returns those classes, and their subclasses in the owner's nest.
@@ -30,6 +32,10 @@ std::set<std::string> nodes_of(Api& api, const std::string& owner);
 std::optional<classfile::MethodPlace> behind_bridge(classfile::Hierarchy& classes,
                                                     const std::string& of,
                                                     const classfile::Method& m);
+/// The code of the class and of those inside it reads no clock and no characters, and uses no object that its caller implements.
+bool only_stores_elements(Api& api, const std::string& owner);
+/// Returns the one abstract method of an interface; null if the class is not such an interface.
+const classfile::Method* function_of(Api& api, const std::string& name);
 /// The method is static, and neither a parameter nor a static field gives it a state that calls build.
 bool is_stateless(Api& api, const classfile::ClassFile& c, const classfile::Method& m);
 

@@ -51,6 +51,8 @@ struct Obstacle {
   std::string why{};   // it continues `what` to a sentence
   /// If set, this method changes no state, and the obstacle concerns only its own failures.
   const classfile::Method* only_for = nullptr;
+  std::string pattern{};         // with which --exclude removes the obstacle; empty if none does
+  bool is_out_of_scope = false;  // the code uses the caller's objects, the clock or characters
 
   [[nodiscard]] std::string sentence() const { return what.empty() ? why : what + " " + why; }
 };
@@ -63,6 +65,14 @@ struct Reached {
   std::optional<report::Defect> confirmed{};  // with its calls
   /// The calls pass an object of the structure, or an argument to a node, so they may break a rule that the class only documents.
   bool passes_nodes = false;
+};
+
+/// The members, by Member::shown, of which no sequence fails or differs within a size.
+struct Covered {
+  std::set<std::string> members{};
+  std::uint32_t nodes = 0;
+  std::set<std::string> bounded{}, bounds{}, counters{};  // as in Evidence, and so is the next
+  std::set<report::TrustedFact> trusted{};
 };
 
 struct Evidence {
@@ -86,6 +96,15 @@ struct Evidence {
   std::set<std::string> only_returned{};  // classes of the program whose objects the caller drops
   std::set<std::string> helpers{};        // that ran only as the public members call them
   std::set<std::string> invariants{};     // those of the request that ran
+  std::size_t members = 0;
+  Covered covered{};
+  std::set<std::string> excluded{};    // members
+  std::set<std::string> unfollowed{};  // those of them that may build states which the search lacks
+  std::set<std::string> costly{};  // patterns of the members that hand out more than an iterator
+  bool is_stopped = false;         // by a limit
+  bool is_of_pair = false;
+  std::set<std::string> uncompared{};  // members that only the new version has
+  std::set<std::string> entered{};  // of a pair: "p/C.m" for each method that ran in either version
 
   /// Only calls build the owner's states, the search got beyond trivial ones, the line ran, and it did not fail in this way.
   [[nodiscard]] bool is_outside(const Site& site) const;
@@ -97,6 +116,8 @@ struct Evidence {
   [[nodiscard]] std::vector<Obstacle> doubts(const classfile::Method* method) const;
   /// Returns the sentence that holds if there is no doubt and no failure, of all methods or of the named one.
   [[nodiscard]] std::string claim(const std::string& method) const;
+  /// Returns the search as a report shows it, with what it has covered and what would close it despite these doubts.
+  [[nodiscard]] report::StateSearch summary(const std::vector<Obstacle>& open) const;
 };
 
 struct Replayed {
@@ -115,6 +136,15 @@ struct Blame {
   report::Label label{};           // it can add a bug, and excuses nothing with --inputs built
   analysis::Parameters sources{};  // of the outermost call; the failing operand comes from them
   bool is_documented = false, is_ignored = false;
+};
+
+/// The new version of a pair. Its classes have the names of twins.hpp.
+struct OtherVersion {
+  enum class Caller : std::uint8_t { careful, passes_null };
+  /// Both versions have the method, with the same code. The class has its original name.
+  std::function<bool(const std::string& of, const classfile::Method&)> is_unchanged{};
+  /// Returns whether a JVM shows that the last of these calls, with their values, ends differently.
+  std::function<bool(const std::vector<drivers::TracedCall>&, Caller)> differs{};
 };
 
 struct Request {
@@ -138,6 +168,12 @@ struct Request {
   std::function<bool(const report::Defect&)> is_known{};
   Aim aim = Aim::labels;
   std::vector<std::string> invariants{};  // as --assume-method names them
+  /// The plain members get up to half of the work first, so that an open class has some that are covered.
+  bool puts_plain_first = false;
+  /// The failures and obstacles of the method do not count. It only builds states.
+  std::function<bool(std::string_view of, std::string_view method)> is_excluded{};
+  /// If set, both versions get each call, and the search looks for differences in place of failures.
+  std::optional<OtherVersion> other{};
 };
 
 /// The result depends on the clock only if the budget's deadline passes.

@@ -42,7 +42,8 @@ struct TracedCall {
   struct Operand {
     enum class Kind : std::uint8_t { any, null, result };
     Kind kind = Kind::any;
-    std::size_t call = 0;  // the earlier one whose result it is
+    std::size_t call = 0;    // the earlier one whose result it is
+    std::int64_t value = 0;  // of any operand in a test: its bits, or the rank of a string
   };
   Callable callee;
   std::vector<Operand> operands{};
@@ -56,5 +57,8 @@ enum class ElementClass : std::uint8_t { integer, string };
 /// Returns a driver that makes these calls with symbolic values; none if the planner cannot build an argument.
 std::optional<Driver> trace_driver(Api& api, const std::string& owner,
                                    const std::vector<TracedCall>& calls, ElementClass elements);
+/// Returns the driver of a test that makes these calls with their values, and reports the end of the last one and its arguments.
+std::optional<Driver> trace_test(Api& api, const std::string& owner,
+                                 const std::vector<TracedCall>& calls, ElementClass elements);
 
 }  // namespace heapsum::drivers

@@ -72,6 +72,7 @@ struct WalkRestrictions {
   std::set<std::string> unknown{};     // these methods do nothing, and return null, false or 0
   bool compares_only_results = false;  // a walk ends where the states differ
   std::set<std::string> statics{};     // the static fields that are part of those states
+  bool iterates_carefully = false;     // a walk keeps the rules of callers/protocol.hpp
 };
 
 /// A request for random walks over the members of a class (docs/decisions/0030-random-walks.md).

@@ -13,6 +13,7 @@
 #include <heapsum/java/scenario.hpp>
 #include <heapsum/report/findings.hpp>
 #include <heapsum/report/grounds.hpp>
+#include <heapsum/report/state_search.hpp>
 
 namespace heapsum::report {
 
@@ -141,25 +142,6 @@ struct Proof {
   [[nodiscard]] bool is_complete() const { return why_not.empty() && open.empty(); }
 };
 
-/// The search of the states that the constructors and methods of a class build (docs/linked.md).
-struct StateSearch {
-  /// The conditions under which --accept calls excuses a failure, in the order of the manual.
-  enum class Rule : std::uint8_t {
-    every_writer_runs,
-    arguments_are_symbolic,
-    held_objects_are_state,
-    failures_are_confirmed,
-    only_size_cuts
-  };
-  std::string of{};         // "p.Line"
-  std::uint32_t nodes = 0;  // the search ended for so many objects of each class
-  std::uint64_t states = 0;
-  std::vector<std::string> left_out{};  // "addAll(Collection)", "writes to Node.next"
-  std::optional<Rule> unmet{};          // the first one; none: the states are closed
-  /// Whole sentences: what the closed states show and what was not checked, or which rule is not met and why.
-  std::string sentence{};
-};
-
 /// One entry method.
 /// Lines of the user's Java code that no explored path reached, in ascending order.
 struct UnreachedLines {
@@ -219,6 +201,9 @@ struct CheckFindings {
   std::size_t excused = 0;
   std::optional<Verdict> apart_from_excused{};
   std::vector<std::string> time_limits{};  // that have cut runs on a JVM, as sentences
+  bool has_built_inputs = false;
+  bool counts_only_bugs = false;   // by default, so the user has excused no other failure
+  bool suits_built_inputs = true;  // a hint may recommend that option
 
   /// Returns the verdict that chooses the exit code.
   [[nodiscard]] Verdict gate() const { return apart_from_excused.value_or(verdict); }

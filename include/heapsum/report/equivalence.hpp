@@ -10,6 +10,7 @@
 #include <heapsum/java/scenario.hpp>
 #include <heapsum/report/findings.hpp>
 #include <heapsum/report/grounds.hpp>
+#include <heapsum/report/state_search.hpp>
 
 namespace heapsum::report {
 
@@ -51,6 +52,7 @@ struct MethodEquivalence {
   std::uint64_t pairs = 0;             // of paths whose ends were compared
   std::vector<VersionDifference> differences{};
   EquivProof proof = EquivProof::paths;
+  std::optional<StateSearch> states{};  // of --inputs built, whose row stands for a class
 };
 
 /// A file with JUnit tests of differences.
@@ -70,6 +72,7 @@ struct EquivFindings {
   std::vector<DifferenceTests> tests{};
   double seconds = 0;
   std::size_t edits = 0;  // the changed methods of Java, by which the text chooses its length
+  bool suits_built_inputs = false;  // a hint recommends that option
 };
 
 const char* word(EquivVerdict verdict);

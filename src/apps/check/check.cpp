@@ -37,7 +37,8 @@ bool is_safe(const CheckedMethod& m) { return m.table.verdict() == Verdict::safe
 
 /// Adds what no search of a method knows: the excuses, the subclasses, and the parts that were not read.
 CheckFindings concluded(std::vector<CheckedMethod> checked, const Settings& settings,
-                        Supply& supply, const programs::TargetList& all) {
+                        Supply& supply, const programs::TargetList& all,
+                        std::optional<BuiltInputs>& built) {
   std::vector<report::Defect*> defects;
   for (CheckedMethod& m : checked)
     std::ranges::copy(m.table.defects(), std::back_inserter(defects));
@@ -51,6 +52,7 @@ CheckFindings concluded(std::vector<CheckedMethod> checked, const Settings& sett
   }
   audit(supply, all, tables);
   include_subclasses(supply.outlines(), tables);
+  if (built) built->drop_open_callers(tables);
   for (const programs::LeftOut& part : supply.list().left_out)
     tables.push_back(verdict::unexplored(part.entry, part.why));
   CheckFindings f = verdict::conclusion(std::move(tables));
@@ -140,6 +142,9 @@ void finish(CheckFindings& f, const programs::TargetList& targets, const Setting
   for (report::MethodCheck& m : f.methods)
     if (!settings.ignored.empty() && m.gate() <= Verdict::within_bounds)
       m.reasons.emplace_back("not checked: the kinds of defect that --property leaves out");
+  f.has_built_inputs = settings.has_built_inputs;
+  f.counts_only_bugs = settings.counts_only_bugs;
+  f.suits_built_inputs = f.defects.empty() || suits_built_inputs(targets);
   f.tool_version = task::tool_version();
   f.solver_version = task::solver_version();
   f.file = targets.file;
@@ -220,7 +225,7 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
   std::set<report::TrustedFact> trusted;
   if (targets.java) trusted = finish_classes(supply, settings, start, java.get(), checked);
   if (built) std::ranges::move(built->check(), std::back_inserter(checked));
-  CheckFindings f = concluded(std::move(checked), settings, supply, targets);
+  CheckFindings f = concluded(std::move(checked), settings, supply, targets, built);
   f.invariants = std::move(invariants);
   f.grounds = grounds_of(supply.outlines(), targets.project.get(), f.methods);
   for (const report::TrustedFact& fact : trusted)

@@ -17,14 +17,15 @@
 #include "java/pooled.hpp"
 #include "ledger/ledger.hpp"
 #include "revision.hpp"
+#include "states/searches.hpp"
 
 namespace heapsum::equiv {
 
 namespace {
 
 /// A difference that was replayed rests on nothing.
-report::Grounds grounds_of(const Versions& versions, const std::vector<Row>& rows) {
-  report::Grounds grounds;
+report::Grounds grounds_of(const Versions& versions, const std::vector<Row>& rows,
+                           report::Grounds grounds) {
   std::map<assumptions::Trust, std::set<std::string>> trusted;
   if (!versions.unread_fields.empty())
     trusted[assumptions::Trust::no_reflective_reads] = versions.unread_fields;
@@ -46,11 +47,10 @@ report::Grounds grounds_of(const Versions& versions, const std::vector<Row>& row
 }
 
 OpenedVersions opened(const Sources& sources, const Settings& settings) {
-  const std::vector<std::string>& ignored = settings.ignored;
   const bool is_java = programs::may_be_java(sources.before.program);
   if (sources.after.empty() || is_java == programs::may_be_java(sources.after))
-    return is_java ? java_versions(sources, ignored, settings.compared)
-                   : javalite_versions(sources, ignored);
+    return is_java ? java_versions(sources, settings)
+                   : javalite_versions(sources, settings.ignored);
   for (const std::string& name : {sources.before.program, sources.after})
     if (std::error_code missing;
         !programs::may_be_java(name) && !std::filesystem::exists(name, missing))
@@ -81,7 +81,7 @@ void fill(Comparison& all, std::vector<Row> rows, const Settings& settings) {
   report::EquivFindings& f = all.findings;
   f.tool_version = task::tool_version();
   f.solver_version = task::solver_version();
-  f.grounds = grounds_of(*all.versions, rows);
+  f.grounds = grounds_of(*all.versions, rows, std::move(f.grounds));
   f.grounds.is_java = all.versions->java_before.has_value();
   f.edits = all.versions->changed.size();
   f.added = all.versions->added;
@@ -94,6 +94,12 @@ void fill(Comparison& all, std::vector<Row> rows, const Settings& settings) {
   f.verdict = settle(*all.versions, rows);
   if (f.verdict <= report::EquivVerdict::within_bounds) audit(*all.versions, f, rows);
   for (Row& row : rows) f.methods.push_back(std::move(row.method));
+  const auto is_by_calls = [](const report::MethodEquivalence& m) {
+    return !std::ranges::all_of(m.differences, &report::VersionDifference::sets_fields);
+  };
+  f.suits_built_inputs = all.versions->suits_built_inputs &&
+                         f.verdict != report::EquivVerdict::equivalent &&
+                         std::ranges::none_of(f.methods, is_by_calls);
   all.before = all.versions->java_before.value_or(programs::JavaPlace{});
   all.after = all.versions->java_after.value_or(programs::JavaPlace{});
 }
@@ -128,10 +134,17 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
                                                    std::bind_front(&Interim::add_pool, &interim));
   Settings rest = settings;
   rest.spent = task::Clock::now() - before_calls;
+  BuiltRows built = job != nullptr && job->is_helper()
+                        ? BuiltRows{}
+                        : compare_built(*all.versions, by_calls, rest);
+  rest.spent = task::Clock::now() - before_calls;
   auto [rows, counterexamples, tests] =
       rows_of(*all.versions, by_calls, rest, job, std::bind_front(&Interim::add, &interim));
   all.counterexamples = std::move(counterexamples);
   all.tests_by_calls = std::move(tests);
+  std::ranges::move(built.tests, std::back_inserter(all.tests_by_calls));
+  rows.insert(rows.begin(), built.rows.begin(), built.rows.end());
+  std::ranges::move(built.notes, std::back_inserter(all.versions->notes));
   for (const Row& row : rows)
     if (row.error) return Failure{*row.error};
   for (const programs::LeftOut& code : all.versions->unread) {
@@ -140,6 +153,7 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
     open.verdict = report::EquivVerdict::inconclusive;
     open.reasons = {code.why};
   }
+  all.findings.grounds = std::move(built.grounds);
   fill(all, std::move(rows), settings);
   if (sources.before.entry.empty()) std::erase_if(all.findings.methods, reaches_no_change);
   all.findings.seconds = std::chrono::duration<double>(task::Clock::now() - begin).count();

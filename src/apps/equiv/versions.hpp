@@ -2,6 +2,7 @@
 // Two versions of a program, and what there is to compare in them.
 #pragma once
 
+#include <algorithm>
 #include <functional>
 #include <map>
 #include <memory>
@@ -121,6 +122,10 @@ struct Subject {
   std::optional<classfile::MemberName> method{};  // of Java
   bool is_shown =
       false;  // calls show a difference, so it needs only a brief exploration; only rank 0 knows
+  std::string
+      of{};  // the class of a subject that is only a reason, which the search of a pair may remove
+  bool is_by_states =
+      false;  // that search stands in for it, so it has a row only if calls show a difference
 };
 
 /// Some call sequences of a class.
@@ -131,6 +136,24 @@ struct CallsWish {
   classfile::MemberName method{};
   std::set<std::string> opaque{};  // classes whose private fields are not compared
   auto operator<=>(const CallsWish&) const = default;
+};
+
+/// The classes of --inputs built.
+struct BuiltClasses {
+  struct Compared {
+    std::string name;
+    report::PlaceInSource where{};
+  };
+  std::vector<Compared> compared{};
+  std::set<report::UncheckedMethod> left_out{};
+  programs::JavaPlace both{};  // the old version, and the twins of its classes (closure/twins.hpp)
+  std::map<std::string, classfile::MemberName>
+      edits{};  // those of Versions::changed that have to run in a search
+  std::function<bool(const std::string& of, const classfile::Method&)> is_unchanged{};
+
+  [[nodiscard]] bool has(const std::string& name) const {
+    return std::ranges::count(compared, name, &Compared::name) > 0;
+  }
 };
 
 class Versions {
@@ -159,6 +182,9 @@ class Versions {
   std::optional<programs::JavaPlace> java_before{}, java_after{};
   std::vector<std::string> classes{};       // of Java, by their internal names
   std::vector<programs::LeftOut> unread{};  // no subjects: only rank 0 sees the times of files
+  std::optional<BuiltClasses> built{};
+  bool suits_built_inputs =
+      false;  // a changed class has state, and is within the scope of that option
   std::shared_ptr<const void>
       sources{};  // keeps the temporary files that the old version came from
 };
@@ -166,8 +192,7 @@ class Versions {
 using OpenedVersions = Result<std::shared_ptr<Versions>, Error>;
 /// An ignored field that only one version has does not keep the versions from sharing an input.
 OpenedVersions javalite_versions(const Sources& sources, const std::vector<std::string>& ignored);
-OpenedVersions java_versions(const Sources& sources, const std::vector<std::string>& ignored,
-                             Compared compared);
+OpenedVersions java_versions(const Sources& sources, const Settings& settings);
 
 /// A Javalite or internal Java name of a class is the given one, or ends with it: "Node" names "p/List$Node".
 bool names_class(const std::string& given, std::string name);

@@ -33,7 +33,8 @@ constexpr auto kUsualOptions = std::to_array<OptionList>({
      "--class-path --include --exclude --show --fail-on --baseline --write-baseline --timeout "
      "--report --output"},
     {"equiv",
-     "--git --entry --class-path --assume-method --compare --ignore-field --accept --tests "
+     "--git --inputs --entry --class-path --assume-method --compare --accept "
+     "--tests "
      "--timeout --report"},
     {"testgen",
      "--entry --class --class-path --assume-method --k --cover --defects --junit --timeout "

@@ -41,6 +41,7 @@ Json json_of_method(const MethodEquivalence& m) {
   if (!m.where.file.empty()) result["where"] = {{"file", m.where.file}, {"line", m.where.line}};
   if (m.proof != EquivProof::paths)
     result["proof"] = m.proof == EquivProof::lockstep ? "lockstep" : "callees";
+  if (m.states) result["state_search"] = to_json(*m.states);
   if (!m.options.mode.empty()) result["options"] = to_json(m.options);
   return result;
 }

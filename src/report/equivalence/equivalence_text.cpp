@@ -12,6 +12,7 @@
 #include "ci/junit_suite.hpp"
 #include "equivalence_words.hpp"
 #include "grounds/grounds.hpp"
+#include "text/built_text.hpp"
 #include "text/text_layout.hpp"
 
 namespace heapsum::report {
@@ -115,7 +116,8 @@ void write_worst_methods(const EquivFindings& f, const Ink& ink, std::ostream& o
   out << "-v lists each method with its reasons.\n";
 }
 
-void write_methods(const EquivFindings& f, const Ink& ink, std::ostream& out) {
+void write_methods(const EquivFindings& f, const EquivStyle& style, std::ostream& out) {
+  const Ink ink(style.color);
   std::size_t names = 0, verdicts = 0;
   for (const MethodEquivalence& m : f.methods) {
     names = std::max(names, columns(m.entry));
@@ -125,7 +127,13 @@ void write_methods(const EquivFindings& f, const Ink& ink, std::ostream& out) {
     fmt::print(out, "{}  {}  {}\n", padded(m.entry, names),
                in_ink(ink, m.verdict, padded(word(m.verdict), verdicts)),
                ink.faint(explored_text(m)));
+    if (m.states && !m.states->sentence.empty()) write_sentence("  + ", m.states->sentence, out);
+    if (m.states && m.states->covered) write_sentence("  + ", m.states->covered->sentence, out);
+    if (m.states && m.states->covered && style.verbose)
+      write_sentence("  + ",
+                     fmt::format("covered: {}", fmt::join(m.states->covered->members, ", ")), out);
     for (const std::string& reason : m.reasons) write_sentence("  - ", reason, out);
+    if (m.states) write_next_steps(*m.states, "heapsum equiv without it", out);
   }
   if (f.methods.empty()) out << "No method that both versions have has changed.\n";
 }
@@ -133,7 +141,9 @@ void write_methods(const EquivFindings& f, const Ink& ink, std::ostream& out) {
 void write_trust(const EquivFindings& f, Detail detail, std::ostream& out) {
   const auto is_claim = [](EquivVerdict verdict) { return verdict <= EquivVerdict::within_bounds; };
   const bool claims =
-      is_claim(f.verdict) || std::ranges::any_of(f.methods, is_claim, &MethodEquivalence::verdict);
+      is_claim(f.verdict) || std::ranges::any_of(f.methods, [&](const MethodEquivalence& m) {
+        return is_claim(m.verdict) || (m.states && m.states->covered);
+      });
   if (!claims || f.grounds.trusted.empty()) return;
   out << "\nThe proofs trust these facts:" << (detail == Detail::least ? "" : "\n");
   for (const TrustedFact& fact : f.grounds.trusted)
@@ -148,12 +158,21 @@ std::string report_text(const EquivFindings& f, const EquivStyle& style, Detail 
   std::ostringstream out;
   write_differences(f, style, detail, out);
   if (style.verbose) write_proved(f.grounds, out);
-  detail == Detail::least ? write_worst_methods(f, ink, out) : write_methods(f, ink, out);
+  const bool has_classes = std::ranges::any_of(
+      f.methods, [](const MethodEquivalence& m) { return m.states.has_value(); });
+  if (detail == Detail::least && !has_classes)
+    write_worst_methods(f, ink, out);
+  else
+    write_methods(f, style, out);
   std::vector<std::string> remarks = remarks_on(f);
   for (const DifferenceTests& test : f.tests) remarks.push_back(test.file + ": " + test.remark);
   if (!remarks.empty()) out << '\n';
   for (const std::string& remark : remarks) write_sentence("", remark, out);
   write_trust(f, detail, out);
+  if (has_classes && f.verdict != EquivVerdict::different)
+    write_unchecked(f.grounds, {"messages and causes"}, style.verbose, out);
+  if (f.suits_built_inputs)
+    out << "\nhint: --inputs built compares only the objects that public calls build\n";
   fmt::print(out, "\n{}\n", ink.bold(in_ink(ink, f.verdict, word(f.verdict))));
   return std::move(out).str();
 }
@@ -184,6 +203,7 @@ std::string explored_text(const MethodEquivalence& method) {
   const Options& o = method.options;
   if (method.proof == EquivProof::lockstep) return "both versions perform the same operations";
   if (method.proof == EquivProof::callees) return "its changed callees are equivalent";
+  if (method.states) return counted(method.states->states, "built state");
   if (o.mode.empty() && !method.differences.empty()) return "run on a JVM";
   if (o.mode.empty()) return method.reasons.empty() ? "it reaches no changed code" : "not compared";
   std::vector<std::string> bounds;

@@ -18,5 +18,6 @@ std::vector<std::string> refusal_lines(const Grounds& grounds);
 void write_trusted(const CheckFindings& findings, std::ostream& out);
 /// Returns the object that JSON and SARIF reports have under "assumptions".
 nlohmann::json to_json(const Grounds& grounds);
+nlohmann::json to_json(const StateSearch& search);
 
 }  // namespace heapsum::report

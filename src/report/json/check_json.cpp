@@ -78,16 +78,6 @@ json json_of(const FoundInvariants& i) {
           {"reasons", i.reasons}};
 }
 
-json json_of(const StateSearch& s) {
-  json result = {{"class", s.of},
-                 {"nodes", s.nodes},
-                 {"states", s.states},
-                 {"left_out", s.left_out},
-                 {"sentence", s.sentence}};
-  if (s.unmet) result["unmet_rule"] = static_cast<int>(*s.unmet) + 1;
-  return result;
-}
-
 json json_of(const MethodCheck& m) {
   json result = {{"entry", m.entry},
                  {"verdict", word(m.verdict)},
@@ -97,7 +87,7 @@ json json_of(const MethodCheck& m) {
                  {"paths", {{"complete", m.complete}, {"cut", m.cut}, {"excluded", m.excluded}}}};
   if (m.induction) result["induction"] = json_of(*m.induction);
   if (m.proof) result["proof"] = json_of(*m.proof);
-  if (m.states) result["state_search"] = json_of(*m.states);
+  if (m.states) result["state_search"] = to_json(*m.states);
   if (m.lists_unreached())
     for (const UnreachedLines& in : m.unreached)
       result["unreached"].push_back({{"file", in.file}, {"lines", in.lines}});

@@ -38,14 +38,42 @@ void write_built_class(const std::vector<const MethodCheck*>& rows, std::ostream
              counted(rows.size(), "method"), counted(search.states, "built state"));
   if (worst->verdict == Verdict::within_bounds && !search.sentence.empty())
     write_signed('+', search.sentence, out);
+  const bool is_open = worst->verdict == Verdict::inconclusive;
+  if (is_open && search.covered) write_signed('+', search.covered->sentence, out);
   if (const std::size_t all = reasons.size(); all > kFewOfClass + 1) {
     reasons.resize(kFewOfClass);
     reasons.push_back(fmt::format("{} more reasons; -v lists them", all - kFewOfClass));
   }
   for (const std::string& reason : reasons) write_signed('-', reason, out);
+  if (is_open) write_next_steps(search, "heapsum scan", out);
 }
 
 }  // namespace
+
+/// The options stay on one line, so that they can be copied.
+void write_next_steps(const StateSearch& search, std::string_view instead, std::ostream& out) {
+  if (search.is_out_of_scope)
+    write_hanging(
+        fmt::format("hint: {} is outside the scope of --inputs built, so use {}. It looks into the "
+                    "caller's "
+                    "objects, a string's characters, or its environment, such as the clock",
+                    search.of, instead),
+        out);
+  else if (!search.to_exclude.empty())
+    fmt::print(out, "hint: to leave out the members that keep it open, add --exclude {}\n",
+               fmt::join(search.to_exclude, " --exclude "));
+}
+
+void write_unchecked(const Grounds& grounds, std::vector<std::string> names, bool is_verbose,
+                     std::ostream& out) {
+  names.insert(names.end(), {"larger states", "subclasses", "threads"});
+  const std::set<UncheckedMethod>& all = grounds.unchecked;
+  if (all.size() > kFewOfClass && !is_verbose)
+    names.push_back(fmt::format("{} methods that -v lists", all.size()));
+  else
+    std::ranges::transform(all, std::back_inserter(names), &UncheckedMethod::method);
+  write_hanging(fmt::format("not checked: {}", fmt::join(names, ", ")), out);
+}
 
 void write_built_classes(const CheckFindings& findings, std::ostream& out) {
   std::map<std::string, std::vector<const MethodCheck*>> classes;
@@ -62,25 +90,22 @@ void write_built_classes(const CheckFindings& findings, std::ostream& out) {
 }
 
 void write_built_grounds(const CheckFindings& findings, std::ostream& out) {
-  const auto passes = [](const MethodCheck& m) { return m.verdict <= Verdict::within_bounds; };
+  const auto passes = [](const MethodCheck& m) {
+    return m.verdict <= Verdict::within_bounds || (m.states && m.states->covered);
+  };
   if (findings.gate() == Verdict::violation || std::ranges::none_of(findings.methods, passes))
     return;
   for (const std::string& refusal : refusal_lines(findings.grounds)) write_hanging(refusal, out);
   std::set<std::string> others;
   for (const auto& [name, sentence] : findings.grounds.trusted)
     if (name == "encapsulated" || name == "non-null-arguments" || name == "careful-iteration" ||
-        name == "assertions" || name == "shallow-recursion")
+        name == "assertions" || name == "shallow-recursion" || name == "lawful-callbacks" ||
+        name == "consistent-order")
       write_hanging(fmt::format("trusted: {}: {}", name, sentence), out);
     else
       others.insert(name);
   if (!others.empty()) fmt::print(out, "trusted: {} (-v explains)\n", fmt::join(others, ", "));
-  std::vector<std::string> names{"larger states", "subclasses", "threads"};
-  const std::set<UncheckedMethod>& all = findings.grounds.unchecked;
-  if (all.size() > kFewOfClass)
-    names.push_back(fmt::format("{} methods that -v lists", all.size()));
-  else
-    std::ranges::transform(all, std::back_inserter(names), &UncheckedMethod::method);
-  fmt::print(out, "not checked: {}\n", fmt::join(names, ", "));
+  write_unchecked(findings.grounds, {}, false, out);
 }
 
 }  // namespace heapsum::report

@@ -13,6 +13,8 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
+#include <functional>
 #include <set>
 #include <sstream>
 #include <utility>
@@ -44,7 +46,16 @@ enum class Brevity : std::uint8_t {
   no_counterexample,
   line_for_each_kind
 };
-constexpr std::size_t kLinesOfMethod = 30;
+constexpr std::size_t kLinesOfMethod = 30, kGlance = 2 * kLineWidth;
+
+bool has_word(const std::string& text, const std::string& word) {
+  const auto is_letter = [&](std::size_t at) {
+    return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0;
+  };
+  for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at + 1))
+    if ((!is_letter(at) || !is_letter(at - 1)) && !is_letter(at + word.size())) return true;
+  return false;
+}
 
 bool wants_whole(const CheckStyle& style) { return style.is_whole || style.verbose || style.trace; }
 
@@ -81,7 +92,11 @@ class CheckText {
       lines("thrown",
             {fmt::format("at {}{}{}", shown(*at), at->text.empty() ? "" : ": ", at->text)});
     if (!d.unconfirmed.empty()) lines("because", {d.unconfirmed});
-    if (!d.made_by.empty())
+    const bool is_listed =
+        f_.has_built_inputs && !d.made_by.empty() && !d.scenario.statements.empty();
+    if (is_listed)
+      statements(d.scenario.statements);
+    else if (!d.made_by.empty())
       lines("calls", {fmt::format("reached by {}", fmt::join(d.made_by, "; "))});
     const bool is_input_plain = brevity_ < Brevity::one_counterexample && !is_by_class_ &&
                                 without_fields(d.condition, d.library_fields) == d.condition;
@@ -101,6 +116,11 @@ class CheckText {
   }
 
  private:
+  /// Each stays on one line, so that it can be copied.
+  void statements(const std::vector<std::string>& all) {
+    for (const std::string& statement : all) out_ << "    " << statement << '\n';
+  }
+
   /// Bugs come first, and always keep their calls or their counterexample.
   void defects() {
     constexpr std::size_t kFewOthers = 8;
@@ -174,20 +194,25 @@ class CheckText {
     const auto is_bug = [](const Defect& d) {
       return d.label.value_or(Label::bug) <= Label::broken_law || d.is_of_law();
     };
-    if (f_.defects.empty() || std::ranges::any_of(f_.defects, is_bug) ||
-        std::ranges::any_of(f_.methods, is_built))
+    if (f_.defects.empty() || std::ranges::any_of(f_.defects, is_bug) || f_.has_built_inputs)
       return;
     if (!std::ranges::all_of(f_.defects, blames_caller))
-      out_ << "hint: no bug was found; --inputs built checks only the objects that public calls "
-              "build\n";
+      fmt::print(out_, "hint: no bug was found; {} only the objects that public calls build\n",
+                 f_.suits_built_inputs ? "--inputs built checks" : "heapsum scan tries");
     else if (f_.excused == 0)
-      out_ << "hint: if these failures are intended, --fail-on bug keeps them out of the exit "
-              "code, and so does --inputs built\n";
+      fmt::print(out_,
+                 "hint: if these failures are intended, --fail-on bug keeps them out of the exit "
+                 "code{}\n",
+                 f_.suits_built_inputs ? ", and so does --inputs built" : "");
   }
 
   [[nodiscard]] std::string excuses() const {
-    if (f_.excused == 0) return {};
-    return fmt::format(": {} excused, and {}", counted(f_.excused, "defect is", "defects are"),
+    const std::size_t excused =
+        f_.counts_only_bugs
+            ? static_cast<std::size_t>(std::ranges::count_if(f_.defects, &Defect::is_known))
+            : f_.excused;
+    if (excused == 0) return {};
+    return fmt::format(": {} excused, and {}", counted(excused, "defect is", "defects are"),
                        f_.gate() == Verdict::violation      ? "the others are not"
                        : f_.gate() == Verdict::inconclusive ? "the rest is inconclusive"
                        : f_.gate() == Verdict::safe         ? "nothing else fails"
@@ -238,14 +263,32 @@ class CheckText {
       tests.push_back(fmt::format("({}conditions inside the JDK's objects: -v shows them)",
                                   tests.empty() ? "" : "and "));
     if (tests.empty()) tests.emplace_back("always");
-    lines("when", at_a_glance(tests, "longer condition"));
-    lines("where", at_a_glance(legend, "longer definition"));
+    const std::vector<std::string> shown = at_a_glance(tests, "longer condition");
+    lines("when", shown);
+    lines("where",
+          at_a_glance(style_.verbose ? legend : used_by(shown, legend), "longer definition"));
+  }
+
+  /// Returns the definitions, such as "c1 is …", whose names the shown lines or other such definitions use.
+  static std::vector<std::string> used_by(std::vector<std::string> shown,
+                                          std::vector<std::string> legend) {
+    const auto is_used = [&](const std::string& definition) {
+      const std::string name = definition.substr(0, definition.find(' '));
+      return std::ranges::any_of(shown,
+                                 [&](const std::string& line) { return has_word(line, name); });
+    };
+    for (std::size_t known = 0; std::exchange(known, shown.size()) != shown.size();)
+      for (const std::string& definition : legend)
+        if (is_used(definition) && columns(definition) <= kGlance &&
+            std::ranges::count(shown, definition) == 0)
+          shown.push_back(definition);
+    std::erase_if(legend, std::not_fn(is_used));
+    return legend;
   }
 
   /// Those that a glance takes in, unless all are wished for: the input below is one that has them all.
   std::vector<std::string> at_a_glance(const std::vector<std::string>& texts,
                                        const char* others) const {
-    constexpr std::size_t kGlance = 2 * kLineWidth;
     std::vector<std::string> shown;
     for (const std::string& text : texts)
       if (style_.verbose || columns(text) <= kGlance) shown.push_back(text);
@@ -364,6 +407,11 @@ class CheckText {
     if (!search.sentence.empty() && std::ranges::count(reasons, search.sentence) == 0)
       item(search.unmet ? '?' : '+', search.sentence);
     if (!wants_whole(style_)) return;
+    if (search.covered && described_.insert(search.of).second) {
+      item('+', search.covered->sentence);
+      item('+', fmt::format("covered: {}", fmt::join(search.covered->members, ", ")));
+      write_next_steps(search, "heapsum scan", out_);
+    }
     item('+', fmt::format("calls built {} of {} with up to {}", counted(search.states, "state"),
                           search.of, counted(search.nodes, "node")));
     if (!search.left_out.empty())
@@ -470,8 +518,8 @@ class CheckText {
   Ink ink_;
   std::ostream& out_;
   Brevity brevity_;
-  const bool is_by_class_ = !wants_whole(style_) && std::ranges::any_of(f_.methods, is_built);
-  std::set<std::string> printed_reasons_{};
+  const bool is_by_class_ = !wants_whole(style_) && f_.has_built_inputs;
+  std::set<std::string> printed_reasons_{}, described_{};
 };
 
 }  // namespace

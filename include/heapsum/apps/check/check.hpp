@@ -61,6 +61,7 @@ struct Settings {
   /// one of its kind and source location. One call at a time.
   std::function<void(const report::CheckFindings&)> on_interim{};
   bool has_built_inputs = false;
+  bool counts_only_bugs = false;  // as the default of --inputs built
 };
 
 /// Sets all that --inputs built implies.

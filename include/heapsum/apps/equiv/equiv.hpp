@@ -62,6 +62,9 @@ struct Settings {
   /// No bound or other option that walks cannot obey restricts the inputs, so calls are part of that opinion.
   bool admits_all_calls = false;
   bool needs_calls = false;       // a difference is inconclusive unless calls reach it
+  bool has_built_inputs = false;  // a class with state is compared on the states that calls build
+  std::vector<std::string>
+      excluded{};                 // patterns of the members whose differences do not count then
   task::Clock::duration spent{};  // of the timeout, before the first pair
   /// Gets all methods with a difference so far, first when the versions are read. One call at a time.
   std::function<void(const report::EquivFindings&)> on_interim{};

@@ -6,9 +6,11 @@
 #include <fmt/format.h>
 
 #include <heapsum/analysis/effects.hpp>
+#include <heapsum/analysis/jdk.hpp>
 #include <heapsum/analysis/obligations.hpp>
 #include <heapsum/assumptions/facts.hpp>
 #include <heapsum/callers/api.hpp>
+#include <heapsum/classfile/bytecode.hpp>
 
 namespace heapsum::check {
 namespace {
@@ -17,6 +19,20 @@ using classfile::MethodPlace;
 
 programs::Entry entry_for(const MethodPlace& m) {
   return {m.owner->name, std::string(m.method->name).append(m.method->descriptor)};
+}
+
+/// The method is a constructor that calls none of the program, and has no other instruction that may throw.
+bool only_stores_arguments(analysis::CallGraph& code, const MethodPlace& m) {
+  using classfile::Opcode;
+  if (m.method->name != "<init>") return false;
+  std::set<std::size_t> stores;
+  for (const auto& [at, field] : own_effects(code, std::vector{m}).writes)
+    if (!field.field->flags.is_static()) stores.insert(at.index);
+  return std::ranges::all_of(analysis::points_of(m), [&](const analysis::Point& at) {
+    return at.op() < Opcode::iaload || stores.contains(at.index) || at.op() == Opcode::return_ ||
+           (at.op() == Opcode::invokespecial &&
+            classfile::is_of_the_runtime(at.called().owner.name));
+  });
 }
 
 class Audit {
@@ -50,28 +66,66 @@ class Audit {
     return all;
   }
 
-  /// Returns the methods that can fail, that a caller can run on a function, a hidden object or an heir, and that are no entries.
-  std::set<programs::Entry> unchecked_entries(const std::set<programs::Entry>& entries) {
+  /// Starts from every method and lambda of the class files, and returns those for which nothing accounts.
+  std::set<programs::Entry> unaccounted(const std::set<programs::Entry>& entries) {
+    // With --inputs built, the search of states has its own audit of the objects that it hands out.
+    const bool has_states = entries.size() > supply_.size();
     std::set<programs::Entry> all;
     if (!project_.has_all_entries()) return all;
-
-    const auto add = [&](const MethodPlace& m, bool may_be_confined) {
-      if (entries.contains(entry_for(m)) || !programs::can_fail(*m.owner->file, *m.method)) return;
-      const auto subject = project_.subject(classfile::top_level(m.owner->name));
-      if (!subject->has_contracts() && !subject->is_symbolic_main() &&
-          !(may_be_confined && subject->facts().is_confined(*m.method)))
-        all.insert(entry_for(m));
-    };
+    std::set<const classfile::Method*> ran, handed, inherited;
+    for (const programs::Target& target : supply_.outlines().methods)
+      if (target.java) ran.insert(target.java->reached.begin(), target.java->reached.end());
     for (const analysis::HandedOut& object : handed_out(api_.calls()))
-      for (const MethodPlace& m : object.methods)
-        if (api_.calls().is_own(m.owner->name) &&
-            (m.method->flags.is_private() || !api_.calls().is_nameable(*m.owner)))
-          add(m, true);
-    for (const MethodPlace& m : inherited_from_hidden(api_.calls())) add(m, false);
+      for (const MethodPlace& m : object.methods) handed.insert(m.method);
+    for (const MethodPlace& m : inherited_from_hidden(api_.calls())) inherited.insert(m.method);
+    for (const MethodPlace& m : api_.calls().methods()) {
+      if (!m.method->code || entries.contains(entry_for(m)) ||
+          !programs::can_fail(*m.owner->file, *m.method) || only_stores_arguments(api_.calls(), m))
+        continue;
+      const auto subject = project_.subject(classfile::top_level(m.owner->name));
+      // Contracts and a symbolic main say themselves what is to be checked.
+      if (subject->has_contracts() || subject->is_symbolic_main()) continue;
+      const bool is_for_callers = inherited.contains(m.method) || is_named_by_callers(m);
+      const bool may_be_reached =
+          is_behind_object(m)
+              ? handed.contains(m.method) || (!has_states && !ran.contains(m.method))
+              : handed.contains(m.method) && m.method->flags.is_private();
+      if (is_for_callers || (may_be_reached && !subject->facts().is_confined(*m.method)))
+        all.insert(entry_for(m));
+    }
     return all;
   }
 
  private:
+  /// The methods that javac adds to an enum or a record have no line of the user's.
+  bool is_named_by_callers(const MethodPlace& m) {
+    const classfile::Method& method = *m.method;
+    const classfile::ClassFile& c = *m.owner->file;
+    const bool is_generated =
+        method.flags.is_synthetic() ||
+        (c.flags.is_enum() && analysis::is_among(method.name, "values valueOf <init>")) ||
+        (c.super_name == "java/lang/Record" && method.flags.is_final() &&
+         analysis::is_among(method.name, "equals hashCode toString"));
+    return api_.calls().is_nameable(*m.owner) && !method.flags.is_private() && !is_generated &&
+           method.name != "<clinit>";
+  }
+
+  /// A caller can run it only on a function or an object whose class it cannot name.
+  bool is_behind_object(const MethodPlace& m) {
+    const classfile::Method& method = *m.method;
+    if (method.name.starts_with("lambda$")) return true;
+    const auto declares = [&](const classfile::Klass* type) {
+      return (!api_.calls().is_own(type->name) || api_.calls().is_nameable(*type)) &&
+             std::ranges::count(type->file->methods, method.name, &classfile::Method::name) > 0;
+    };
+    return !api_.calls().is_nameable(*m.owner) && !method.flags.is_static() &&
+           !method.flags.is_private() && !method.flags.is_synthetic() &&
+           !method.name.starts_with('<') &&
+           std::ranges::any_of(api_.hierarchy().above_of(m.owner->name), [&](const auto* type) {
+             return type->file == nullptr || declares(type);
+           });
+  }
+
   std::vector<MethodPlace> explored(const lower::JavaNames& java) {
     std::vector<MethodPlace> all;
     for (const auto& [lowered, name] : java.classes) {
@@ -114,8 +168,7 @@ void audit(Supply& supply, const programs::TargetList& all, std::vector<verdict:
       for (const std::string& sentence : code.of_entry(at, *java))
         tables[at].add(report::Gap{report::Gap::Kind::missing_input, sentence});
   // Only --inputs built gets here with methods that were left out, and its search has run them.
-  for (const programs::Entry& entry :
-       code.unchecked_entries({all.methods.begin(), all.methods.end()}))
+  for (const programs::Entry& entry : code.unaccounted({all.methods.begin(), all.methods.end()}))
     if (std::ranges::count(all.left_out, entry.shown(), &programs::LeftOut::entry) == 0)
       tables.push_back(
           verdict::unexplored(entry.shown(), "a caller can run it, and it was not checked"));

@@ -51,7 +51,16 @@ void use_built_inputs(programs::Wanted& wanted, Settings& settings) {
   settings.has_built_inputs = true;
   settings.accepted = task::kAllBounds;
   settings.accepted.calls = true;
+  settings.counts_only_bugs = !settings.failing;
   if (!settings.failing) settings.failing = {report::Label::bug};
+}
+
+bool suits_built_inputs(const programs::TargetList& list) {
+  if (!list.project) return false;
+  callers::Api api(list.project->class_path(), {}, callers::Access::package);
+  return std::ranges::any_of(list.project->classes(), [&](const std::string& name) {
+    return classfile::top_level(name) == name && callers::only_stores_elements(api, name);
+  });
 }
 
 programs::Entry resolved_entry(const programs::TargetList& list, std::size_t at,
@@ -163,7 +172,9 @@ void BuiltInputs::check_class(const std::string& owner, std::vector<Row>& rows,
   closure::Request request{.owner = owner,
                            .most_work = kWorkOfBuiltClass,
                            .aim = closure::Aim::any_failure,
-                           .invariants = list_.project->wanted().assumed};
+                           .invariants = list_.project->wanted().assumed,
+                           .puts_plain_first = !has_entry()};
+  request.is_excluded = std::bind_front(&programs::Selection::excludes, &selection_);
   request.example = std::bind_front(&StateSearcher::example, searcher_.operator->());
   request.is_known = [&](const report::Defect& found) {
     report::Defect bug = as_bug(found, owner);
@@ -200,12 +211,18 @@ void BuiltInputs::check_class(const std::string& owner, std::vector<Row>& rows,
     if (const auto own = std::ranges::find(rows, failure.method, &Row::method);
         failure.confirmed && !failure.is_odd)
       add_bug(*failure.confirmed, verdict::Confirmed::By::path, own == rows.end() ? rows[0] : *own);
-  if (std::ranges::none_of(rows, [](const Row& row) {
-        return row.table.verdict() == report::Verdict::within_bounds;
-      }))
+  const auto passes = [](const Row& row) {
+    return row.table.verdict() == report::Verdict::within_bounds;
+  };
+  const auto has_bug = [](const Row& row) { return !row.table.confirmed().empty(); };
+  if (std::ranges::none_of(rows, passes) &&
+      (found.covered.members.empty() || std::ranges::any_of(rows, has_bug)))
     return;
   grounds_.trusted.merge(found.trusted);
+  grounds_.trusted.merge(found.covered.trusted);
   grounds_.refusals.merge(found.refused);
+  for (const std::string& member : found.excluded)
+    grounds_.unchecked.insert({member, "--exclude names it"});
   for (const std::string& name : found.only_returned)
     if (!classes_.contains(searcher_->structure_of(name)))
       grounds_.unchecked.insert(
@@ -230,12 +247,11 @@ verdict::Table BuiltInputs::table_of(const Row& row, const closure::Evidence& fo
   search.row.options.max_work = settings_.how.budget.max_work;
   if (settings_.how.budget.timeout_seconds > 0)
     search.row.options.timeout_seconds = settings_.how.budget.timeout_seconds;
-  report::StateSearch states{classfile::java_name(found.owner), found.nodes, found.states};
-  for (const closure::Obstacle& doubt : doubts) {
+  report::StateSearch states = found.summary(doubts);
+  if (!doubts.empty() && !found.doubts(nullptr).empty())
+    states.to_exclude = found.summary(found.doubts(nullptr)).to_exclude;
+  for (const closure::Obstacle& doubt : doubts)
     search.gaps.push_back({Kind::missing_input, doubt.sentence()});
-    if (!doubt.what.empty()) states.left_out.push_back(doubt.what);
-  }
-  if (!doubts.empty()) states.unmet = doubts[0].rule;
   if (doubts.empty() && found.failures.empty() && (has_entry() || found.obstacles.empty()))
     states.sentence = found.claim(has_entry() ? search.row.entry : "");
   verdict::Table table;
@@ -300,7 +316,8 @@ void BuiltInputs::add_seeded_calls() {
       const bool is_inherited = bug.entry.owner == owner && !rows.empty() &&
                                 bug.entry.method != kMainOfClass && !has_entry() &&
                                 std::ranges::count(stateless_.methods, bug.entry) == 0;
-      if ((row != rows.end() || is_inherited) && is_careful(bug.defect, owner))
+      if ((row != rows.end() || is_inherited) &&
+          !selection_.excludes(bug.entry.owner, bug.entry.method) && is_careful(bug.defect, owner))
         add_bug(bug.defect, verdict::Confirmed::By::calls, row != rows.end() ? *row : rows[0]);
     }
 }
@@ -321,6 +338,18 @@ std::string BuiltInputs::name_of(const programs::Entry& entry) const {
   return list_.is_project() ? entry.shown()
                             : fmt::format("{}.{}", drivers::short_name(entry.owner),
                                           entry.method.substr(0, entry.method.find('(')));
+}
+
+/// The `main` of a class without links is checked for its bugs. Where that leaves it open, it counts as one more caller.
+void BuiltInputs::drop_open_callers(std::vector<verdict::Table>& tables) {
+  for (std::size_t at = stateless_.methods.size(); at-- > 0;) {
+    const programs::Entry& entry = stateless_.methods[at];
+    if (entry.method != kMainOfClass || !classes_.contains(entry.owner) || has_entry() ||
+        tables[at].gate() != report::Verdict::inconclusive || !tables[at].unconfirmed().empty())
+      continue;
+    grounds_.unchecked.insert({name_of(entry), "it is a caller of the class; --entry checks it"});
+    tables.erase(tables.begin() + static_cast<std::ptrdiff_t>(at));
+  }
 }
 
 void BuiltInputs::add_grounds(report::Grounds& grounds) const {

@@ -2,9 +2,14 @@
 // --inputs built: the search of states gives the verdicts of all methods that need a state (docs/reference/java-commands.md).
 #pragma once
 
+#include <heapsum/programs/selection.hpp>
+
 #include "built_states.hpp"
 
 namespace heapsum::check {
+
+/// Some class among the targets is within the scope of the search.
+bool suits_built_inputs(const programs::TargetList& list);
 
 class BuiltInputs {
  public:
@@ -15,6 +20,8 @@ class BuiltInputs {
   [[nodiscard]] const programs::TargetList& stateless() const { return stateless_; }
   /// Returns the evidence about the other methods.
   std::vector<CheckedMethod> check();
+  /// The tables of the static methods come first.
+  void drop_open_callers(std::vector<verdict::Table>& tables);
   void add_grounds(report::Grounds& grounds) const;
 
  private:
@@ -39,6 +46,7 @@ class BuiltInputs {
   const task::Deadline end_;
   CheckSearcher searcher_;
   programs::TargetList stateless_;
+  const programs::Selection selection_{list_.project->wanted()};
   std::map<std::string, std::vector<Row>> classes_{};
   std::set<std::string> invariants_{};  // that ran
   report::Grounds grounds_{};

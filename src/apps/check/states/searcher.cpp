@@ -32,10 +32,7 @@ bool StateSearcher::applies_to(const std::string& owner) const {
 }
 
 std::string StateSearcher::structure_of(const std::string& owner) {
-  const std::string own = callers::structure_of(api_, owner), outer = own.substr(0, own.rfind('$'));
-  const bool is_part = callers::is_linked(api_, outer) && !api_.hierarchy().is_below(own, outer) &&
-                       !api_.find(outer)->flags.is_abstract();
-  return is_part ? callers::structure_of(api_, outer) : own;
+  return callers::built_structure_of(api_, owner);
 }
 
 closure::Evidence StateSearcher::search(closure::Request request, task::Deadline end) {

@@ -25,6 +25,9 @@ class Outward {
 
   Rows all(Pooled pooled, Settings settings) && {
     const task::Clock::time_point begin = task::Clock::now();
+    for (std::size_t n = 0; n < subjects_.size(); ++n)
+      if (const Subject& s = subjects_[n]; s.is_by_states)
+        rows_[n] = {.method = {s.name, s.where, EquivVerdict::inconclusive}, .needs_calls = true};
     mark_shown(pooled);
     compare_edited();
     // The values of the solver's counterexamples are often all that the calls lacked.
@@ -149,9 +152,9 @@ class Outward {
     std::vector<Topic> topics;
     std::set<std::string> reshaped;
     for (auto& [n, row] : rows_)
-      if (row.needs_calls)
+      if (row.needs_calls && !subjects_[n].is_by_states)
         reshaped.insert(subjects_[n].receivers.begin(), subjects_[n].receivers.end());
-      else
+      else if (!row.needs_calls)
         for (CallsWish& wish : calls_for(subjects_[n], row)) topics.push_back({n, std::move(wish)});
     const std::size_t of_methods = topics.size();
     for (const std::string& of : reshaped) topics.push_back({0, CallsWish{of}});

@@ -41,11 +41,12 @@ class TwoPools {
   /// with another clock and other identity hash codes.
   std::optional<DifferingCalls> confirmed(const DifferingCalls& suspect,
                                           const calls::Pool& planner);
+  /// Returns the difference of these very calls, if it repeats in that way.
+  std::optional<DifferingCalls> stable(const calls::Sequence& sequence);
   /// Returns nothing unless a sequence of the method has agreed so far only up to a limit. State that varies counts as alike.
   std::optional<Unread> unread_by(const programs::Entry& entry);
 
  private:
-  std::optional<DifferingCalls> stable(const calls::Sequence& sequence);
   std::optional<DifferingCalls> shorter(const DifferingCalls& known, const calls::Pool& planner);
 
   calls::Pool &before_, &after_;

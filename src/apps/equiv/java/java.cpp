@@ -15,6 +15,7 @@
 #include "ledger/declarations.hpp"
 #include "ledger/scope.hpp"
 #include "pairs.hpp"
+#include "states/classes.hpp"
 
 namespace heapsum::equiv {
 
@@ -36,7 +37,8 @@ class JavaVersions : public Versions {
         unread.push_back(code);
   }
 
-  std::optional<Error> prepare(const std::vector<std::string>& ignored, Compared compared) {
+  std::optional<Error> prepare(const Settings& settings) {
+    const std::vector<std::string>& ignored = settings.ignored;
     merged_.ignored = ignored;
     if (auto wrong = resolve_names()) return wrong;
     merged_.scratch = scratch_.path();
@@ -51,7 +53,7 @@ class JavaVersions : public Versions {
     merged_.classes = std::make_shared<classfile::ClassPath>(std::move(path).value());
     merged_.names.assign(files_.names.begin(), files_.names.end());
     merged_.subtypes = files_.below;
-    shows_all_effects_ = ignored.empty() && compared != Compared::result;
+    shows_all_effects_ = ignored.empty() && settings.compared != Compared::result;
     scope_ = compared_classes(files_);
     const auto shows_by_itself = [&](const MemberName& m) {
       return shows_all_effects_ && scope_.objects.contains(m.owner);
@@ -74,11 +76,20 @@ class JavaVersions : public Versions {
       for (const MemberName& method : affected_.methods) consider(method);
       add_lemmas();
     }
+    if (!api_) api_.emplace(files_.before->path, merged_.names, callers::Access::package);
+    const ChangedClasses all{files_, merged_, scope_, affected_, *api_};
+    if (!settings.has_built_inputs)
+      suits_built_inputs = entries_.empty() && has_container(all, subjects);
+    // Bodies that run in lockstep need no bound.
+    if (!settings.has_built_inputs || (edits_.empty() && merged_.changes.obstacles.empty()))
+      return {};
+    if (std::string wrong = add_built_classes(all, settings.excluded, *this); !wrong.empty())
+      return Error{std::move(wrong)};
+    for (BuiltClasses::Compared& one : built->compared) one.where = place_of({one.name, {}, {}});
     return {};
   }
 
   Subject call_sequences(const CallsWish& wish, std::size_t calls) override {
-    if (!api_) api_.emplace(files_.before->path, merged_.names, callers::Access::package);
     Subject subject = sequences_of({files_, merged_, *api_}, wish, calls);
     subject.where = place_of({wish.of, {}, {}});
     return subject;
@@ -238,7 +249,7 @@ class JavaVersions : public Versions {
 
   void add_reason(const std::string& name, const std::string& of, std::string reason) {
     subjects.push_back(
-        {.name = name, .where = place_of({of, {}, {}}), .reasons = {std::move(reason)}});
+        {.name = name, .where = place_of({of, {}, {}}), .reasons = {std::move(reason)}, .of = of});
   }
 
   void add_uncomparable() {
@@ -255,8 +266,12 @@ class JavaVersions : public Versions {
         for (OpenDeclaration& open : open_declarations(files_, of))
           if (std::ranges::none_of(merged_.ignored, [&](const std::string& field) {
                 return names_class(field, open.name);
-              }))
+              })) {
             add_reason(open.name, of, std::move(open.reason));
+            // No calls show that a declaration has become less useful to other packages.
+            if (open.is_exported && callers::is_public(*files_.before->file(of)))
+              subjects.back().of.clear();
+          }
     for (const auto& [of, name] : merged_.changes.constants)
       add_reason(fmt::format("{}.{}", classfile::java_name(of), name), of,
                  "the constant changed, which affects code that is compiled against it");
@@ -412,15 +427,14 @@ class JavaVersions : public Versions {
 
 }  // namespace
 
-OpenedVersions java_versions(const Sources& sources, const std::vector<std::string>& ignored,
-                             Compared compared) {
+OpenedVersions java_versions(const Sources& sources, const Settings& settings) {
   auto scratch = cage::Scratch::make();
   if (!scratch) return Failure{Error{fmt::format("heapsum: error: {}\n", scratch.error())}};
-  auto files = class_files(sources, ignored, scratch.value().path());
+  auto files = class_files(sources, settings.ignored, scratch.value().path());
   if (!files) return Failure{Error{files.error()}};
   auto versions =
       std::make_shared<JavaVersions>(std::move(scratch).value(), std::move(files).value(), sources);
-  if (auto wrong = versions->prepare(ignored, compared)) return Failure{*std::move(wrong)};
+  if (auto wrong = versions->prepare(settings)) return Failure{*std::move(wrong)};
   return std::shared_ptr<Versions>(std::move(versions));
 }
 

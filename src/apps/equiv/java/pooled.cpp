@@ -5,9 +5,10 @@
 #include <array>
 
 #include <heapsum/classfile/bytecode.hpp>
-#include <heapsum/lower/store.hpp>
 
 #include "differing_calls.hpp"
+#include "states/careful.hpp"
+#include "version_pool.hpp"
 #include "walk_restrictions.hpp"
 #include "walked.hpp"
 
@@ -22,39 +23,6 @@ constexpr task::Work kWorkOfPool = 10'000'000;
 constexpr int kPartForPool = 3;   // of the limits
 constexpr int kMostSuspects = 3;  // of one method and search
 constexpr task::Work kWorkOfWalks = 4'000'000;
-
-/// One version, whose constants and branches guide the values.
-struct VersionPool {
-  VersionPool(programs::JavaPlace where, classfile::ClassPath path, const Versions& versions,
-              jvm::Trust trust)
-      : classes(std::make_shared<classfile::ClassPath>(std::move(path))),
-        api(*classes, owners_in(versions), callers::Access::outermost, versions.classes),
-        pool(api, with_store(std::move(where)), trust) {}
-
-  static std::unique_ptr<VersionPool> open(const programs::JavaPlace& place,
-                                           const Versions& versions, jvm::Trust trust) {
-    auto path = classfile::ClassPath::open(place.class_path, place.home);
-    if (!path) return nullptr;
-    return std::make_unique<VersionPool>(place, std::move(path).value(), versions, trust);
-  }
-
-  std::shared_ptr<classfile::ClassPath> classes;
-  callers::Api api;
-  calls::Pool pool;
-
- private:
-  static std::vector<std::string> owners_in(const Versions& versions) {
-    std::set<std::string> all;
-    for (const Subject& s : versions.subjects)
-      if (s.method) all.insert(s.method->owner);
-    return {all.begin(), all.end()};
-  }
-
-  [[nodiscard]] programs::JavaPlace with_store(programs::JavaPlace place) const {
-    place.store = std::make_shared<lower::Store>(classes);
-    return place;
-  }
-};
 
 /// A subject, and a method whose sequences may run it.
 struct CalledSubject {
@@ -263,7 +231,7 @@ class PooledComparison {
 
   void note_unread(const CalledSubject& method, TwoPools& both) {
     const auto known = found_.unread.find(method.subject);
-    if (found_.by_subject.contains(method.subject) ||
+    if (found_.by_subject.contains(method.subject) || subjects_[method.subject].is_by_states ||
         (known != found_.unread.end() && known->second == Unread::may_differ))
       return;
     if (const auto unread = both.unread_by(method.entry)) found_.unread[method.subject] = *unread;
@@ -299,7 +267,9 @@ class PooledComparison {
                TwoPools& both, const calls::Pool& guide) {
     std::map<Weakness, int> tried;
     for (const DifferingCalls& suspect : suspects) {
-      if (!shows(suspect, method)) continue;
+      if (!shows(suspect, method) ||
+          !is_careful(suspect.sequence, suspect.observer, versions_, settings_, before_.api))
+        continue;
       const Weakness weakness(observer_in(suspect, method).has_value(),
                               suspect.difference.is_likely_fix);
       if (!would_improve(method, weakness) || ++tried[weakness] > kMostSuspects) continue;
@@ -313,7 +283,8 @@ class PooledComparison {
             observer_in(*least, method),
             least->sequence.entry == method.entry && divergence(method.entry).is_own,
             {},
-            found_.are_all_counted};
+            found_.are_all_counted,
+            least->sequence.entry.owner};
     }
   }
 

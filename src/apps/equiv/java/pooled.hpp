@@ -25,6 +25,7 @@ struct ShownByCalls {
       other_suspects{};  // the further subjects that a walk runs, the likeliest first
   /// No option rules it out. Otherwise it only confirms a difference that the solver finds.
   bool is_counted = false;
+  std::string of{};  // the class that the calls are on
 };
 
 struct Pooled {

@@ -43,7 +43,8 @@ class RowsWithCalls {
 
   std::vector<TestByCalls> tests(const Settings& settings) && {
     const bool is_confirming = settings.needs_calls && count(EquivVerdict::different) > 0;
-    const bool was_proved = count(EquivVerdict::equivalent) == std::ssize(all_);
+    const bool was_proved =
+        !settings.has_built_inputs && count(EquivVerdict::equivalent) == std::ssize(all_);
     for (const auto& [n, calls] : pooled_.by_subject)
       if (Row& row = by_subject_.at(n);
           row.method.verdict == EquivVerdict::different && !is_of_observer(calls))

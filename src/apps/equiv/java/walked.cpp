@@ -5,6 +5,8 @@
 
 #include <heapsum/calls/walks.hpp>
 
+#include "states/careful.hpp"
+
 namespace heapsum::equiv {
 namespace {
 
@@ -27,7 +29,7 @@ class WalkedComparison {
         both_.api, of_class, counts_only_bugs ? Aim::other_results : Aim::differences, most);
     for (const auto& [name, n] : by_name_) wish.names.insert(name);
     wish.other_class_path = both_.versions.java_after->class_path;
-    wish.has_null = !counts_only_bugs;
+    wish.has_null = !counts_only_bugs && !both_.settings.has_built_inputs;
     wish.strings = both_.hints.strings;
     wish.numbers = both_.hints.numbers;
     wish.restrictions = both_.restrictions;
@@ -66,6 +68,7 @@ class WalkedComparison {
     if (suspects.empty() || settled_.contains(suspects[0])) return;
     calls::Sequence sequence = calls::sequence_of(walk);
     sequence.entry.owner = of_class;
+    if (!is_careful(sequence, {}, both_.versions, both_.settings, both_.api)) return;
     const auto was = both_.before.varied_run(sequence, patience_);
     const auto now = was ? both_.after.varied_run(sequence, patience_) : std::nullopt;
     const auto difference = now ? last_difference(sequence, *was, *now) : std::nullopt;
@@ -75,6 +78,7 @@ class WalkedComparison {
     if (difference->before.outcome != kDoesNotEnd && difference->after.outcome != kDoesNotEnd)
       shown.test = {of_class,
                     calls::asserting(sequence, *was, both_.api, calls::Thrown::is_expected)};
+    shown.of = of_class;
     shown.is_own = suspects.size() == 1;
     shown.other_suspects.assign(suspects.begin() + 1, suspects.end());
     if (!difference->is_likely_fix) settled_.insert(suspects[0]);
@@ -95,7 +99,9 @@ void walk_both(const WalkedVersions& both, const std::vector<std::string>& class
   std::vector<std::string> walked;
   for (const std::string& top_level : classes)
     for (const std::string& name : calls::walked_classes(both.api, top_level))
-      if (std::ranges::count(walked, name) == 0) walked.push_back(name);
+      if (std::ranges::count(walked, name) == 0 &&
+          (!both.versions.built || both.versions.built->has(name)))
+        walked.push_back(name);
   WalkedComparison comparison(both, patience);
   task::Work left = most;
   for (std::size_t n = 0; n < walked.size() && left >= kLeastOfWalks && !patience.is_expired();

@@ -107,7 +107,7 @@ std::vector<OpenDeclaration> open_declarations(const ClassFiles& files, const st
   for (classfile::Field f : was->fields) {
     f.flags = flags_of(f);
     if (const std::string_view why = field_reason(f, *now); !why.empty() && is_nameable(*was))
-      all.push_back({fmt::format("{}.{}", name, f.name), std::string(why)});
+      all.push_back({fmt::format("{}.{}", name, f.name), std::string(why), is_exported(f.flags)});
   }
   for (const classfile::Method& m : was->methods) {
     const MemberName method{of, std::string(m.name), std::string(m.descriptor)};

@@ -12,6 +12,7 @@ namespace heapsum::equiv {
 struct OpenDeclaration {
   std::string name;  // of the class or its member, for people
   std::string reason;
+  bool is_exported = true;  // code outside the package can use it
 };
 
 /// Other packages can use the member of the old version, if it is public or protected: through its class, a subclass or a

@@ -137,6 +137,7 @@ final class Fuzzer implements Runnable {
         case "unknown" -> wish.restrictions.addUnknown(decoded(1));
         case "static" -> wish.restrictions.statics.add(decoded(1));
         case "results" -> wish.restrictions.comparesOnlyResults = true;
+        case "careful" -> wish.restrictions.iteratesCarefully = true;
         case "null" -> wish.mayPassNull = true;
         case "parts" -> {
           wish.before.addAll(path.subList(0, Integer.parseInt(request[1])));

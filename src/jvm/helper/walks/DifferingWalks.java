@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import java.util.ArrayList;
+import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,48 @@ final class DifferingWalks extends Walks {
   private final Set<String> blamed = new HashSet<>(), reported = new HashSet<>();
   private Run second;
   private String found;
+  private Iterators iterators;
+
+  /** The iterators that a careful caller may still use, with the calls that their latest results allow. */
+  private final class Iterators {
+    private final Map<Integer, Set<String>> allowed = new HashMap<>();
+    private long state;
+
+    boolean allow(Term call) {
+      if (!wish.restrictions.iteratesCarefully || !isOnIterator(call)) return true;
+      Set<String> names = allowed.get(call.operands.get(0).number());
+      String name = call.callable.member.getName();
+      return names != null && call.times == 1 && !name.equals("forEachRemaining")
+          && (names.contains(name) || !name.matches("next|nextElement|previous|remove|set"));
+    }
+
+    private boolean isOnIterator(Term call) {
+      return call.callable.hasReceiver() && isIterator(call.callable.owner.raw);
+    }
+
+    private boolean isIterator(Class<?> type) {
+      return Iterator.class.isAssignableFrom(type) || Enumeration.class.isAssignableFrom(type);
+    }
+
+    void note(Term call, Run run) {
+      if (!wish.restrictions.iteratesCarefully) return;
+      if (isOnIterator(call)) follow(call.operands.get(0).number(), call.callable.member.getName(), run);
+      else if (!allowed.isEmpty() && run.state() != state) allowed.clear();
+      if (run.result != null && isIterator(run.result.getClass())) allowed.put(call.number(), new HashSet<>());
+      if (!allowed.isEmpty()) state = run.state();
+    }
+
+    private void follow(int iterator, String name, Run run) {
+      Set<String> names = allowed.get(iterator);
+      if (name.startsWith("has")) {
+        if (Boolean.TRUE.equals(run.result)) names.addAll(name.equals("hasPrevious") ? List.of("previous") : List.of("next", "nextElement"));
+        return;
+      }
+      names.clear();
+      if (!name.matches("next|nextElement|previous")) allowed.keySet().retainAll(Set.of(iterator));
+      else if (run.thrown == null) names.addAll(List.of("remove", "set"));
+    }
+  }
 
   DifferingWalks(Wish wish, boolean countsOtherExceptions) {
     super(wish);
@@ -30,12 +74,17 @@ final class DifferingWalks extends Walks {
     other.isStateful = version.isStateful;
     second = other.begin();
     found = null;
+    iterators = new Iterators();
   }
 
   @Override
   boolean admits(Term call) {
+    return iterators.allow(call) && isInBoth(call);
+  }
+
+  private boolean isInBoth(Term call) {
     for (Term operand : call.operands)
-      if (!admits(operand)) return false;
+      if (!isInBoth(operand)) return false;
     if (call.kind == Term.Kind.NULL) return wish.mayPassNull;
     return call.kind != Term.Kind.CALL || other.member(call.name) != null && (number % 2 == 0 || !blamed.contains(call.name));
   }
@@ -52,13 +101,17 @@ final class DifferingWalks extends Walks {
   boolean goesOn(List<Term> calls, Run run) {
     Value outcome = second.step(calls.get(calls.size() - 1));
     noteCoverage();
+    iterators.note(calls.get(calls.size() - 1), run);
     found = kindOf(run.outcomes.get(calls.size() - 1), outcome);
     return found == null && !Run.isLast(outcome) && wish.restrictions.align(run, second);
   }
 
   private int needed(List<Term> walk, Run a, Run b) {
+    Iterators careful = new Iterators();
     for (Term call : walk) {
+      if (!careful.allow(call)) return 0;
       Value was = a.step(call), now = b.step(call);
+      careful.note(call, a);
       if (Run.differ(was, now) || Run.isLast(was) || Run.isLast(now)) return found.equals(kindOf(was, now)) ? a.outcomes.size() : 0;
       if (!wish.restrictions.align(a, b)) return 0;
     }
