@@ -7,31 +7,48 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
- * Runs all short call sequences on two instances and three returned objects, without comparing states. The sequences stay within
- * five nodes between calls. Prints the class, method and calls of each failure; the method of an endless loop is "-".
+ * Runs all short call sequences, and then long random ones, on two instances and three returned objects, without comparing states.
+ * Prints for each method the failure that needs the smallest states; the method of an endless loop is "-".
  */
 public final class Sequences {
   private static final int LONGEST = 6;
   private static final int VALUES = 4;
   private static final int HANDLES = 3;
   private static final int MOST_FAILURES = 2000;
-  private static final int FUEL = 200;
   private static final Set<String> REFUSALS = Set.of("IllegalArgumentException", "IllegalStateException",
       "NoSuchElementException", "ConcurrentModificationException");
-  private static int fuel;
 
+  private final Question question;
   private final Class<?> subject;
   private final List<Call> calls = new ArrayList<>();
-  private final Map<String, String> failures = new TreeMap<>();
+  private final Map<String, Failure> failures = new TreeMap<>();
   private int failed;
 
-  /** The argument is a number, the length of a list or an array, or the index of an instance or of a constant. */
+  private record Failure(int size, String calls) {}
+
+  /** A predicate that gives the bits as its answers. */
+  private static final class Answers implements Predicate<Object> {
+    private int bits;
+
+    Answers(int bits) { this.bits = bits; }
+
+    @Override
+    public boolean test(Object element) {
+      bits = Integer.rotateRight(bits, 1);
+      return bits < 0;
+    }
+  }
+
+  /** The argument is a number, the length of a list or an array, the index of an instance or of a constant, or a predicate's bits. */
   private record Call(Method method, int receiver, int argument) {
     @Override
     public String toString() {
@@ -39,10 +56,11 @@ public final class Sequences {
     }
   }
 
-  private Sequences(Class<?> subject) {
-    this.subject = subject;
+  private Sequences(Question question) throws ClassNotFoundException {
+    this.question = question;
+    subject = Class.forName(question.subject());
     addCalls(subject, 0);
-    if (calls.stream().anyMatch(call -> takesInstance(call.method))) addCalls(subject, 1);
+    if (question.instances() > 1 && calls.stream().anyMatch(call -> takesInstance(call.method))) addCalls(subject, 1);
     for (Class<?> nested : subject.getDeclaredClasses())
       for (int n = 0; n < (isHandle(nested) ? HANDLES : 1) && !nested.isEnum(); n++) addCalls(nested, 2 + n);
     calls.sort(Comparator.comparing(Call::toString));
@@ -60,13 +78,9 @@ public final class Sequences {
     if (type == subject) return held[call.argument];
     if (type.isEnum()) return type.getEnumConstants()[call.argument];
     if (type == List.class) return List.of(1, 2).subList(0, call.argument);
+    if (type == Consumer.class) return (Consumer<Object>) element -> { };
+    if (type == Predicate.class) return new Answers(call.argument);
     return type == int[].class ? new int[call.argument] : call.argument;
-  }
-
-  /** Each loop of a subject calls this. */
-  public static boolean burn() {
-    if (--fuel < 0) throw new IllegalStateException();
-    return true;
   }
 
   private boolean takesInstance(Method m) {
@@ -75,55 +89,84 @@ public final class Sequences {
 
   private void addCalls(Class<?> of, int receiver) {
     for (Method m : of.getDeclaredMethods()) {
-      if (!Modifier.isPublic(m.getModifiers())) continue;
+      if (!Modifier.isPublic(m.getModifiers()) || !m.getName().matches(question.called())) continue;
       m.setAccessible(true);
-      int values = takesInstance(m) ? 2 : isBulk(m) ? 3 : VALUES;
+      int values = takesInstance(m) ? question.instances() : isBulk(m) ? 3 : VALUES;
       if (m.getParameterCount() > 0 && m.getParameterTypes()[0].isEnum()) values = m.getParameterTypes()[0].getEnumConstants().length;
+      if (m.getParameterCount() > 0 && m.getParameterTypes()[0] == Consumer.class) values = 1;
       for (int n = 0; n < (m.getParameterCount() == 0 ? 1 : values); n++) calls.add(new Call(m, receiver, n));
     }
   }
 
-  /** Returns whether the sequence can be extended. */
-  private boolean run(List<Call> sequence) throws ReflectiveOperationException {
-    Object[] held = {subject.getConstructor().newInstance(), subject.getConstructor().newInstance(), null, null, null};
+  /** Returns whether the sequence can be extended. A call that the caller cannot make is left out. */
+  private boolean run(List<Call> sequence, boolean measures) throws ReflectiveOperationException {
+    Object[] held = {subject.getConstructor().newInstance(), null, null, null, null};
+    if (question.instances() > 1) held[1] = subject.getConstructor().newInstance();
+    IteratorUse use = new IteratorUse();
     int handles = 0;
-    int nodes = 0;
-    for (Call call : sequence) {
-      if (nodes >= LONGEST) return false;
-      nodes += isBulk(call.method) ? Math.max(call.argument, 1) : 1;
+    int size = 0;
+    int made = 0;
+    for (int n = 0; n < sequence.size(); n++) {
+      Call call = sequence.get(n);
       Object on = held[call.receiver];
-      if (on == null) return false;
-      fuel = FUEL;
+      if (on == null || question.isCareful() && on instanceof Iterator && !use.allows(call.method.getName())) continue;
+      if (measures) size = Math.max(size, Sizes.of(held));
+      if (size > question.bound()) return false;
+      made++;
+      Object result = null;
+      Fuel.refill();
       try {
-        Object result = call.method.getParameterCount() == 0 ? call.method.invoke(on)
-            : call.method.invoke(on, argumentOf(call, held));
-        if (subject.isInstance(result)) held[1 - call.receiver] = result;
-        else if (result != null && result.getClass().getEnclosingClass() == subject)
-          held[2 + (isHandle(result.getClass()) ? handles++ % HANDLES : 0)] = result;
+        result = call.method.getParameterCount() == 0 ? call.method.invoke(on) : call.method.invoke(on, argumentOf(call, held));
       } catch (InvocationTargetException e) {
-        if (fuel >= 0 && REFUSALS.contains(e.getCause().getClass().getSimpleName())) continue;
-        failures.computeIfAbsent(fuel >= 0 ? call.method.getName() : "-", name -> sequence + " " + e.getCause().getClass());
-        failed++;
-        return false;
+        if (call.method.getName().matches(question.ignored())) {
+          if (e.getCause() instanceof Error) return false;
+        } else if (!REFUSALS.contains(e.getCause().getClass().getSimpleName())) {
+          if (!measures) return run(sequence, true);
+          noteFailure(sequence.subList(0, n + 1), size, e.getCause());
+          return false;
+        }
       }
+      if (subject.isInstance(result)) held[1 - call.receiver] = question.instances() > 1 ? result : null;
+      else if (result != null && result.getClass().getEnclosingClass() == subject)
+        held[2 + (isHandle(result.getClass()) ? handles++ % HANDLES : 0)] = result;
+      if (result instanceof Iterator) use.begin();
+      else if (on instanceof Iterator) use.note(call.method.getName(), result);
+      else use.end();
     }
-    return true;
+    return made == sequence.size();
   }
 
-  private void extend(List<Call> sequence, int length) throws ReflectiveOperationException {
+  private void noteFailure(List<Call> sequence, int size, Throwable thrown) {
+    String method = thrown instanceof Fuel.Spent ? "-" : sequence.get(sequence.size() - 1).method.getName();
+    if (!failures.containsKey(method) || size < failures.get(method).size)
+      failures.put(method, new Failure(size, sequence + " " + thrown.getClass()));
+    failed++;
+  }
+
+  /** A bulk method counts as one call for each element. */
+  private void extend(List<Call> sequence, int length, int nodes) throws ReflectiveOperationException {
     for (Call call : calls) {
-      if (failed > MOST_FAILURES && !failures.isEmpty()) return;
+      if (failed > MOST_FAILURES || nodes >= LONGEST) return;
       sequence.add(call);
-      if (run(sequence) && sequence.size() < length) extend(sequence, length);
+      if (run(sequence, false) && sequence.size() < length)
+        extend(sequence, length, nodes + (isBulk(call.method) ? Math.max(call.argument, 1) : 1));
       sequence.remove(sequence.size() - 1);
     }
   }
 
-  public static void main(String[] names) throws ReflectiveOperationException {
-    for (String name : names) {
-      Sequences all = new Sequences(Class.forName(name));
-      for (int length = 1; length <= LONGEST; length++) all.extend(new ArrayList<>(), length);
-      all.failures.forEach((method, sequence) -> System.out.println(name + "\t" + method + "\t" + sequence));
+  private static Call redrawn(Call call, Walks walks) {
+    Class<?> type = call.method.getParameterCount() == 0 ? void.class : call.method.getParameterTypes()[0];
+    if (type == Predicate.class) return new Call(call.method, call.receiver, walks.bits());
+    return type == int.class || type.isAssignableFrom(Integer.class) ? new Call(call.method, call.receiver, walks.value()) : call;
+  }
+
+  public static void main(String[] none) throws ReflectiveOperationException {
+    for (Question question : Question.ofInput()) {
+      Sequences all = new Sequences(question);
+      for (int length = 1; length <= LONGEST; length++) all.extend(new ArrayList<>(), length, 0);
+      Walks walks = new Walks();
+      for (int n = 0; n < Walks.COUNT; n++) all.run(walks.next(all.calls).stream().map(call -> redrawn(call, walks)).toList(), false);
+      all.failures.forEach((method, failure) -> question.answer(method, failure.size, failure.calls));
     }
   }
 }

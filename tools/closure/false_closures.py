@@ -1,131 +1,143 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Seeds faults into correct linked classes, and holds the search of states to the call sequences that a JVM enumerates.
+"""Seeds faults into correct containers, and holds the search of states to the call sequences that a JVM runs.
 
-It runs `check --accept calls` and `check --inputs built`.
-A mutant that fails on the JVM must not exit with 0, and the search of states must not close a method that fails. heapsum runs
-without its other searches for calls, so that they hide no fault of this one.
+It runs `check --accept calls`, and `check --inputs built` as it is, with an excluded member, and with too little work.
+A mutant that fails on the JVM within the printed bound must not exit with 0, the search must not close a method that fails there,
+and a partial claim must be true. heapsum runs without its other searches for calls, so that they hide no fault of this one.
 """
 import argparse
-import json
 import random
 import re
-import subprocess
 import sys
 import tempfile
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterator
-from dataclasses import dataclass
 from pathlib import Path
 
-HERE = Path(__file__).resolve().parent
-SUBJECTS = HERE.parents[1] / "proofs-tests/java/closure/correct"
-COMMON = "--replay off --second-opinion off --format json -j 1 --timeout 0"
+from planted import (ANY_SIZE, SUBJECTS, WRITE, Answer, Json, Mutant, Question, Witness, answer_of, bound_of, compiled,
+                     mutants_of, name_of, parser_of, question_about, swaps, with_fuel, witnesses_of, write_source)
+
+COMMON = "--replay off --second-opinion off -j 1 --timeout 0"
 MODES = {"accept": "--fail-on bug --accept k,unwind,arrays,calls --calls 0 --bounds fixed --k 2 --induction off "
                    "--max-work 2000000",
-         "built": "--inputs built --max-work 4000000"}
+         "built": "--inputs built --max-work 4000000",
+         "excluded": "--inputs built --max-work 4000000 --exclude *.{member}",
+         "stopped": "--inputs built --max-work {little}"}
+LITTLE_WORK = [3000, 10000, 30000, 100000]
 ENDLESS = "-"  # only --inputs built reports an endless loop
-TWINS = [("first", "last"), ("left", "right"), (" == ", " != "), (" < ", " <= "), (" > ", " >= "), ("++", "--"), (" + 1", " - 1")]
-WRITE = r"(?:(?<=  )|(?<=\) )|(?<=else ))[\w.]+(?: = [^;]+|\+\+|--);"
+SKIPPED = r"^(?!    )|private"
 CHANGES = [(WRITE, ";"), (r"(?<= = )[\w.]*(?:next|prev|left|right|first|last);", "null;"), (r"\bprev\b", "next"),
-           (r"\.next\b", ".next.next"), (r" 0\)", " 1)"),
-           *((re.escape(old), new) for a, b in TWINS for old, new in ((a, b), (b, a)))]
+           (r"\.next\b", ".next.next"), (r" 0\)", " 1)"), (r" \* 2\b", ""), (r" % [\w.]+", ""), (r"\(head \+ i\)", "i"),
+           (r"\.length\b", ".length + 1"), (r"\bi = 0", "i = 1"),
+           *swaps(("first", "last"), ("left", "right"), (" == ", " != "), (" < ", " <= "), (" > ", " >= "), ("++", "--"),
+                  (" + 1", " - 1"))]
 
 
-@dataclass(frozen=True)
-class Mutant:
-    name: str
-    change: str
-    source: str
+def compile_all(mutants: dict[int, Mutant], folder: Path) -> dict[int, Mutant]:
+    """Returns those that compile. Package mN has mutant N for heapsum, and jN has it with loops that end."""
+    files = {n: [write_source(folder, f"m{n}", mutant.file.stem, mutant.source),
+                 write_source(folder, f"j{n}", mutant.file.stem, with_fuel(mutant.source))] for n, mutant in mutants.items()}
+    return {n: mutants[n] for n in compiled(files, folder)}
 
 
-def mutants_of(file: Path) -> Iterator[Mutant]:
-    lines = file.read_text().splitlines()
-    for n, line in enumerate(lines):
-        if not line.startswith("    ") or "private" in line:
-            continue
-        for pattern, new in CHANGES:
-            for match in re.finditer(pattern, line):
-                changed = line[:match.start()] + new + line[match.end():]
-                source = "\n".join([*lines[:n], changed, *lines[n + 1:]])
-                yield Mutant(file.stem, f"{file.name}:{n + 1}: {changed.strip()}", source)
+def member_to_exclude(mutant: Mutant, failures: list[Witness], draw: random.Random) -> str:
+    """Half of them fail, since excluding those can change the verdict."""
+    failing = [one.method for one in failures if one.method != ENDLESS]
+    members = [found[1] for found in re.finditer(r"public \S+ (\w+)\(", mutant.source)]
+    return draw.choice(failing if failing and draw.random() < 0.5 else members)
 
 
-def compile_all(mutants: dict[int, Mutant], folder: Path) -> None:
-    """Package mN has mutant N for heapsum, and jN has it with loops that end."""
-    files = [HERE / "Sequences.java"]
-    for n, mutant in mutants.items():
-        ending = mutant.source.replace("while (", "while (judge.Sequences.burn() && ")
-        for package, source in ((f"m{n}", mutant.source), (f"j{n}", ending)):
-            files.append(folder / package / f"{mutant.name}.java")
-            files[-1].parent.mkdir()
-            files[-1].write_text(f"package {package}; {source}")
-    subprocess.run(["javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-g", "-d", folder, *files], check=True)
+def searches_of(answer: Answer) -> list[Json]:
+    return [row["state_search"] for row in answer.report["methods"] if "state_search" in row]
 
 
-def failures_on_jvm(mutants: dict[int, Mutant], folder: Path) -> dict[int, dict[str, str]]:
-    """Returns the calls that fail, by mutant and method."""
-    names = [f"j{n}.{mutant.name}" for n, mutant in mutants.items()]
-    java = ["java", "-XX:+UseSerialGC", "-XX:-StackTraceInThrowable", "-Xss256k", "-cp", str(folder), "judge.Sequences"]
-    found: dict[int, dict[str, str]] = defaultdict(dict)
-    for row in subprocess.run(java + names, check=True, stdout=subprocess.PIPE, text=True).stdout.splitlines():
-        name, method, calls = row.split("\t")
-        found[int(name[1:name.index(".")])][method] = calls
-    return found
+def trusts_care(answer: Answer) -> bool:
+    return any(fact["name"] == "careful-iteration" for fact in answer.report["assumptions"]["trusted"])
 
 
-def faults_of(run: subprocess.CompletedProcess[str], failures: dict[str, str]) -> list[str]:
-    if run.returncode not in (0, 5, 10):
-        return [f"heapsum exits with {run.returncode}: {run.stderr}"]
-    closed = {row["entry"].rpartition(".")[2] for row in json.loads(run.stdout)["methods"]
+def question_of(answer: Answer, subject: str, excluded: str) -> Question:
+    if any("are missing" in search["sentence"] for search in searches_of(answer)):
+        return Question(subject, called=f"(?!{excluded}$).*", is_careful=trusts_care(answer))
+    return Question(subject, ignored=excluded, is_careful=trusts_care(answer))
+
+
+def partial_claims_of(answer: Answer, subject: str) -> set[Question]:
+    return {question_about(one["covered"], subject, trusts_care(answer)) for one in searches_of(answer) if "covered" in one}
+
+
+def faults_of(answer: Answer, failures: list[Witness]) -> Iterator[str]:
+    if answer.crash:
+        yield answer.crash
+    closed = {name_of(row["entry"]): bound_of(row["state_search"]) for row in answer.report["methods"]
               if "state_search" in row and "unmet_rule" not in row["state_search"]
               and (row["options"]["mode"] != "built" or row["verdict"] != "violation")}
-    return [f"{method} passes, but fails after {calls}" for method, calls in failures.items()
-            if run.returncode == 0 or method in closed]
+    of_others = max(closed.values(), default=ANY_SIZE) if answer.code == 0 else -1
+    for one in failures:
+        if one.size <= closed.get(one.method, of_others):
+            yield f"{one.method} passes, but fails at size {one.size} after {one.calls}"
 
 
-def judge(mode: str, mutants: dict[int, Mutant], failures: dict[int, dict[str, str]], folder: str,
-          options: argparse.Namespace) -> int:
-    """Returns the number of wrong answers."""
-    counts: Counter[tuple[bool, int]] = Counter()
-    facts: Counter[tuple[str, bool]] = Counter()
-    wrong = 0
-    for n, mutant in mutants.items():
-        run = subprocess.run([options.binary, "check", f"{folder}/m{n}/{mutant.name}.class", *f"{MODES[mode]} {COMMON}".split()],
-                             capture_output=True, text=True, check=False)
-        failing = {method: calls for method, calls in failures[n].items() if method != ENDLESS or mode == "built"}
-        counts[bool(failing), run.returncode] += 1
-        if run.returncode == 0 and mode == "built":
-            facts.update((fact["name"], bool(failing)) for fact in json.loads(run.stdout)["assumptions"]["trusted"])
-        if options.verbose:
-            print(n, run.returncode, sorted(failing), mutant.change, flush=True)
-        for fault in faults_of(run, failing):
-            wrong += 1
-            print(f"{mode}: mutant {n}, {mutant.change}: {fault}", flush=True)
+def print_counts(mode: str, answers: dict[int, Answer], failures: dict[int, list[Witness]]) -> None:
+    counts = Counter((bool(failures[n]), answer.code) for n, answer in answers.items())
     for fails, words in ((True, "fail on the JVM"), (False, "do not fail on the JVM")):
         print(f"{mode}: {words}: {counts[fails, 10]} bugs, {counts[fails, 5]} open, {counts[fails, 0]} closed")
-    for name in sorted({name for name, _ in facts}):
-        print(f"{mode}: {facts[name, False] + facts[name, True]} passes trust {name}; {facts[name, True]} fail on the JVM")
-    return wrong
+
+
+class Trial:
+    def __init__(self, mutants: dict[int, Mutant], folder: Path, options: argparse.Namespace):
+        self.mutants, self.folder, self.options = mutants, folder, options
+        self.subjects = {n: f"j{n}.{mutant.file.stem}" for n, mutant in mutants.items()}
+        found = witnesses_of(map(Question, self.subjects.values()), str(folder), "Sequences")
+        self.failures = {n: found[Question(subject)] for n, subject in self.subjects.items()}
+        self.excluded = {n: member_to_exclude(mutant, self.failures[n], random.Random(n)) for n, mutant in mutants.items()}
+
+    def words_of(self, mode: str, n: int) -> str:
+        return MODES[mode].format(member=self.excluded[n], little=LITTLE_WORK[n % len(LITTLE_WORK)])
+
+    def failures_in(self, mode: str, answers: dict[int, Answer]) -> dict[int, list[Witness]]:
+        """Returns the failures that this mode is to find, under the facts that its reports trust."""
+        questions = {n: question_of(answer, self.subjects[n], self.excluded[n] if mode == "excluded" else "")
+                     for n, answer in answers.items()}
+        narrower = [question for n, question in questions.items() if self.failures[n] and question != Question(self.subjects[n])]
+        found = witnesses_of(narrower, str(self.folder), "Sequences")
+        return {n: [one for one in found.get(question, self.failures[n]) if one.method != ENDLESS or mode != "accept"]
+                for n, question in questions.items()}
+
+    def faults_of_partial_claims(self, mode: str, answers: dict[int, Answer]) -> Iterator[tuple[int, str]]:
+        claims = [(n, claim) for n, answer in answers.items() for claim in partial_claims_of(answer, self.subjects[n])]
+        doubted = [(n, claim) for n, claim in claims if self.failures[n]]
+        print(f"{mode}: {len(claims)} partial claims, {len(doubted)} of them on mutants that fail on the JVM")
+        found = witnesses_of((claim for _, claim in doubted), str(self.folder), "Sequences")
+        for n, claim in doubted:
+            yield from ((n, f"{claim.called} are covered, but fail at size {one.size} after {one.calls}") for one in found[claim])
+
+    def judge(self, mode: str) -> int:
+        """Returns the number of wrong answers."""
+        answers = {n: answer_of(self.options.binary, "check", self.folder / f"m{n}/{mutant.file.stem}.class",
+                                *f"{self.words_of(mode, n)} {COMMON}".split()) for n, mutant in self.mutants.items()}
+        failures = self.failures_in(mode, answers)
+        for n in answers if self.options.verbose else []:
+            print(n, answers[n].code, {one.method: one.size for one in failures[n]}, self.mutants[n].change)
+        print_counts(mode, answers, failures)
+        faults = [(n, fault) for n, answer in answers.items() for fault in faults_of(answer, failures[n])]
+        faults += self.faults_of_partial_claims(mode, answers)
+        for n, fault in faults:
+            print(f"{self.words_of(mode, n)}: mutant {n}, {self.mutants[n].change}: {fault}", flush=True)
+        return len(faults)
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--binary", default="heapsum")
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--mutants", type=int, default=300)
-    parser.add_argument("--skip", type=int, default=0, help="leave out the first so many")
+    parser = parser_of(__doc__, 300)
     parser.add_argument("--mode", choices=MODES, action="append", help="only this one")
-    parser.add_argument("--verbose", action="store_true", help="print a line for each mutant")
     options = parser.parse_args()
-    pool = [mutant for file in sorted(SUBJECTS.glob("*.java")) for mutant in mutants_of(file)]
+    pool = [mutant for file in sorted(SUBJECTS.glob("correct/*.java")) for mutant in mutants_of(file, CHANGES, SKIPPED)]
     random.Random(options.seed).shuffle(pool)
-    mutants = dict(list(enumerate(pool))[options.skip:options.mutants])
-    with tempfile.TemporaryDirectory() as folder:
-        compile_all(mutants, Path(folder))
-        failures = failures_on_jvm(mutants, Path(folder))
-        wrong = sum(judge(mode, mutants, failures, folder, options) for mode in options.mode or MODES)
-    print(f"{len(mutants)} mutants, {wrong} wrong")
+    with tempfile.TemporaryDirectory() as temporary:
+        folder = (options.keep or Path(temporary)).resolve()
+        trial = Trial(compile_all(dict(list(enumerate(pool))[options.skip:options.mutants]), folder), folder, options)
+        wrong = sum(map(trial.judge, options.mode or MODES))
+    print(f"{len(trial.mutants)} mutants, {wrong} wrong")
     return 1 if wrong else 0
 
 

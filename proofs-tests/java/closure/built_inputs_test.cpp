@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "../../cli/reading/folder.hpp"
+#include "forced_labels.hpp"
 #include "java/java_tests.hpp"
 
 #include <heapsum/api.hpp>
@@ -65,7 +66,7 @@ const std::vector<Case> kMembers = {
     {"LongArray", "public void m(int[] a) { if (a.length == 9) top = null; }", 5, "in S.m has code that never ran"},
     {"KeptArray", "private int[] a = {}; public void m(int[] b) { if (b.length > 0) a = b; }", 5, "shares an array"},
     {"HashTable", "private final Set<T> seen = new HashSet<>(); public void m(T t) { if (size == 1) seen.add(t); }", 0, "lawful-elements"},
-    {"OrderOfTable", "public void m(T a, T b) { Set<T> s = new HashSet<>(); s.add(a); s.add(b); if (s.iterator().next() != a) top = null; }", 5, "S.m(Object, Object)"},
+    {"OrderOfTable", "public void m(T a, T b) { Set<T> s = new HashSet<>(); s.add(a); s.add(b); if (s.iterator().next() != a) top = null; }", 10, "s.second()"},
     {"EighthCell", "public void m() { if (size == 8) top = null; }", 10, "s.m()"},
     {"HundredthCell", "public void m() { if (size == 100) top = null; }", 5, "in S.m has code that never ran"},
     {"UnreachedRefusal", "public void m() { if (size > 100) throw new IllegalStateException(\"\" + top.item); }", 0, kClosed},
@@ -79,14 +80,14 @@ const std::vector<Case> kMembers = {
     {"PublicField", "public int slack; public void m() { size += slack; }", 0, "construct no node: S.slack"},
     {"Helper", "void cut() { top = null; } public void clear() { cut(); size = 0; }", 0, "threads, S.cut()"},
     {"PackageMethod", "void cut() { top = null; }", 10, "s.cut()"},
-    {"Callback", "public void m(Runnable r) { size++; r.run(); size--; }", 5, "S.m(Runnable) calls run"},
+    {"Callback", "public void m(Runnable r) { size++; r.run(); size--; }", 0, "trusted: lawful-callbacks"},
     {"Equals", "public boolean equals(Object o) { return o instanceof S<?> s && s.size == size; }", 0, "two instances"},
     {"WrongEquals", "public boolean equals(Object o) { return o instanceof S<?> s && size > 0 && s.top.item == top.item; }", 10, ".equals(s"},
     {"Capacity", "private int[] a = {0}; public void m(int n) { if (n >= 0) a = new int[n]; } public int first() { return a[0]; }", 10, "s.m(0)"},
     {"StaticBug", "public static int m(int n) { return 7 / (n - 3); }", 10, "division by zero"},
     {"StaticRefusal", "public static int m(int n) { if (n < 1) throw new IllegalArgumentException(); return 7 / n; }", 0, "1 static method has no bug"},
     {"Invariant", "boolean ok() { return (top == null) == (size == 0); }", 0, "or breaks ok", "--assume-method ok"},
-    {"SilentCorruption", "boolean ok() { return (top == null) == (size == 0); } public void m() { size = 0; }", 10, "s.m(); assert s.ok()", "--assume-method S.ok"},
+    {"SilentCorruption", "boolean ok() { return (top == null) == (size == 0); } public void m() { size = 0; }", 10, "s.m();\n    assert s.ok()", "--assume-method S.ok"},
     {"TooStrongInvariant", "private boolean ok() { return size < 3; }", 10, "error: invariant failure: ok()", "--assume-method ok"},
     {"Main", "public static void main(String[] a) throws Exception { System.in.read(); }", 0, "threads, S.main"},
     {"Chance", "private final Random r = new Random(); public void m(T t) { if (r.nextInt(9) == 8) push(t); }", 0, kClosed},
@@ -152,6 +153,29 @@ const std::vector<Case> kMembers = {
 INSTANTIATE_TEST_SUITE_P(Built, BuiltMember, ::testing::ValuesIn(kMembers),
                          [](const auto& one) { return std::string(one.param.name); });
 
+/// Returns the members whose class has a failure that the search reaches.
+std::vector<Case> failing_members() {
+  std::vector<Case> all;
+  std::ranges::copy_if(kMembers, std::back_inserter(all), [](const Case& c) {
+    const std::string_view name = c.name, words = c.words;
+    const bool is_exception = c.exit_code == 10
+                                  ? !name.starts_with("Endless") && !name.starts_with("Static")
+                                  : words.ends_with("without a bad argument");
+    return is_exception && *c.options == 0;
+  });
+  return all;
+}
+
+class FailingMember : public BuiltMember {};
+
+TEST_P(FailingMember, IsNotHiddenByAForcedLabel) {
+  write_stack(GetParam().members);
+  EXPECT_TRUE(shows_each_failure(lines_of(folder_.run("realpath S.java").out).at(0), "S"));
+}
+
+INSTANTIATE_TEST_SUITE_P(Built, FailingMember, ::testing::ValuesIn(failing_members()),
+                         [](const auto& one) { return std::string(one.param.name); });
+
 /// The third link still points to the second after that is cut out, which shows only once the third is cut out too.
 constexpr const char* kHandles = R"(public class S {
   public final class Link {
@@ -209,7 +233,7 @@ abstract class Base {
   };
   EXPECT_TRUE(ends(with("top.next", ""), 0, kClosed));
   const ToolRun faulty = with("top.next.next", "");
-  EXPECT_TRUE(ends(faulty, 10, "s.push(); s.pop()"));
+  EXPECT_TRUE(ends(faulty, 10, "s.push();\n    s.pop()"));
   EXPECT_FALSE(says(faulty, "pop is not a public call")) << faulty.out;
   EXPECT_TRUE(
       ends(with("top.next", "class T extends Base { int step() { return 2; } }"), 10, "t.pop()"));
@@ -225,8 +249,8 @@ TEST_F(BuiltInputs, AStaticArrayThatMethodsChangeIsState) {
   };
   EXPECT_TRUE(ends(with("{1, 2, 0}", "AT[0] = n"), 0, kClosed));
   EXPECT_TRUE(ends(with("{1, 2, 0}", "java.util.Arrays.fill(AT, n)"), 0, kClosed));
-  EXPECT_TRUE(
-      ends(with("{1, 2, 3}", "int[] at = AT; at[0] = n"), 10, "A.m(); A.m(); A.m(); A.m()"));
+  EXPECT_TRUE(ends(with("{1, 2, 3}", "int[] at = AT; at[0] = n"), 10,
+                   "A.m();\n    A.m();\n    A.m();\n    A.m()"));
 }
 
 TEST_F(BuiltInputs, AFolderAndAJarHaveEveryReportAndABaseline) {

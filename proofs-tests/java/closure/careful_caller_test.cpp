@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the caller of --inputs built does, and which exceptions are refusals (docs/decisions/0032-one-caller.md).
-#include <filesystem>
 #include <string>
 #include <vector>
 
 #include <fmt/format.h>
 
 #include "../../cli/reading/folder.hpp"
+#include "forced_labels.hpp"
 #include "java/java_tests.hpp"
 #include "json_schema.hpp"
-
-#include <heapsum/apps/check/states.hpp>
 
 namespace heapsum::testing::careful_caller_test {
 namespace {
@@ -66,6 +64,7 @@ const std::vector<Case> kPassing = {
     {"RemoveAfterNext", with_iterator(std::string(kNext) + "public boolean hasNext() { return at != null; } public void remove() { last.n = 0; last = null; }"), 0, "trusted: careful-iteration"},
     {"CodeForStaleIterator", with_iterator(std::string(kNext) + "final int born = size; public boolean hasNext() { if (born != size) at = null; return at != null; }"), 0, "trusted: careful-iteration"},
     {"QueryThatReorders", with_iterator(std::string("final int born = moves; public boolean hasNext() { return at != null; } public Integer next() { if (born != moves) throw new ConcurrentModificationException(); at = at.next; return 0; }")) + " private int moves; public int get() { return moves = 1; }", 0, "next refuses with ConcurrentModificationException"},
+    {"SecondSet", "private Object n; public ListIterator<Object> all() { return new ListIterator<Object>() { boolean has; public boolean hasNext() { return !has; } public Object next() { has = true; return n; } public void set(Object x) { if (!has) throw new IllegalStateException(); n = x; has = false; } public boolean hasPrevious() { return false; } public Object previous() { throw new NoSuchElementException(); } public int nextIndex() { return 0; } public int previousIndex() { return -1; } public void remove() { throw new UnsupportedOperationException(); } public void add(Object x) { throw new UnsupportedOperationException(); } }; }", 0, "set refuses with IllegalStateException"},
     {"SetterOfNode", "public static final class N { private N next; private N() { } void link(N n) { next = n; } } private final N head = new N(); { head.next = head; } public N head() { return head; } public boolean loops() { return head.next.next == head; }", 0, "S.N.link(N)"},
     {"AssertionWithEffect", "private int n; private boolean count() { n = 1; return true; } public void m() { assert count(); }", 0, "trusted: assertions: assertions are enabled in S.m"},
 };
@@ -73,16 +72,18 @@ const std::vector<Case> kPassing = {
 const std::vector<Case> kFaulty = {
     {"WrongStack", "private final Deque<String> a = new ArrayDeque<>(), b = new ArrayDeque<>(); public void add(String s) { a.push(s); } public String peek() { return b.getFirst(); }", 5, "throws NoSuchElementException without a bad argument"},
     {"OwnMarker", "private static final Object GONE = new Object(); private final Object[] all = {GONE}; public <T extends Comparable<T>> T first(T other) { return (T) all[0]; }", 5, "throws ClassCastException without a bad argument"},
-    {"StaleFlag", "private final LinkedList<String> all = new LinkedList<>(); private boolean has; public void add(String s) { all.add(s); has = true; } public void clear() { all.clear(); } public String take() { return has ? all.removeFirst() : null; }", 10, "s.clear(); s.take()"},
+    {"StaleFlag", "private final LinkedList<String> all = new LinkedList<>(); private boolean has; public void add(String s) { all.add(s); has = true; } public void clear() { all.clear(); } public String take() { return has ? all.removeFirst() : null; }", 10, "s.clear();\n    s.take()"},
     {"RemovesOnlyOnce", with_iterator(std::string(kNext) + "boolean done; public boolean hasNext() { return at != null; } public void remove() { if (done || last == null) throw new IllegalStateException(); done = true; }"), 5, "although it follows next"},
     {"ReadOnlyAfterReset", "private List<String> all = new LinkedList<>(); public void clear() { all = Collections.emptyList(); } public boolean add(String s) { return all.add(s); }", 5, "UnsupportedOperationException"},
-    {"NextAfterRemove", with_iterator("Cell ready; public boolean hasNext() { ready = at; return at != null; } public Integer next() { at = ready.next; return 0; } public void remove() { ready = null; }"), 10, "iterator.hasNext(); iterator.remove();"},
+    {"NextAfterRemove", with_iterator("Cell ready; public boolean hasNext() { ready = at; return at != null; } public Integer next() { at = ready.next; return 0; } public void remove() { ready = null; }"), 10, "iterator.hasNext();\n    iterator.remove();"},
+    {"PreviousAfterOtherTest", "public final class It implements Iterator<Object> { int[] seen; private It() { } public boolean hasNext() { seen = null; return false; } public Object next() { return null; } public boolean hasPrevious() { seen = new int[1]; return true; } public int previous() { return seen[0]; } } public It all() { return new It(); }", 10, "it.hasNext();\n    it.previous()"},
+    {"NextAfterAdd", "public final class It implements Iterator<Object> { int[] seen; private It() { } public boolean hasNext() { seen = new int[1]; return true; } public Object next() { return seen[0]; } public void add(int n) { seen = null; } } public It all() { return new It(); }", 10, "it.add("},
     {"QueryInLoop", with_iterator("public boolean hasNext() { return seen < size; } public Integer next() { seen++; cursor = cursor.next; return 0; } { cursor = top; }") + " private Cell cursor; public boolean contains(int n) { for (cursor = top; cursor != null; cursor = cursor.next) if (cursor.n == n) return true; return false; }", 10, "s.contains("},
     {"DocumentedNull", "private int[] a;\n/** @throws NullPointerException never */\npublic int m() { return a.length; }", 10, "s.m()"},
     {"DocumentedOverrun", "private final int[] a = new int[2];\n/** @throws IndexOutOfBoundsException for a bad i */\npublic int m(int i) { if (i < 0 || i > 2) return 0; return a[i]; }", 5, "without a bad argument"},
     {"NullableParameter", "@interface Nullable { } private String name = \"\"; public void call(@Nullable String n) { name = n; } public boolean is(String n) { return name.equals(n); }", 10, "s.call(null)"},
     {"ThrowAfterHasNext", with_iterator("public boolean hasNext() { return at != null; } public Integer next() { if (at.next == null) throw new NoSuchElementException(); at = at.next; return 0; }"), 5, "throws NoSuchElementException after hasNext returned true"},
-    {"HasNextThatAdvances", with_iterator("public boolean hasNext() { boolean has = at != null; if (has) at = at.next; return has; } public Integer next() { return at.n; }"), 10, "iterator.hasNext(); iterator.next()"},
+    {"HasNextThatAdvances", with_iterator("public boolean hasNext() { boolean has = at != null; if (has) at = at.next; return has; } public Integer next() { return at.n; }"), 10, "iterator.hasNext();\n    iterator.next()"},
     {"RemoveAfterSecondTest", with_iterator(std::string(kNext) + "public boolean hasNext() { last = null; return at != null; } public void remove() { last.n = 0; }"), 10, "iterator.remove()"},
 };
 // clang-format on
@@ -100,51 +101,50 @@ std::string name_of(const ::testing::TestParamInfo<Case>& info) { return info.pa
 INSTANTIATE_TEST_SUITE_P(Passing, CarefulCaller, ::testing::ValuesIn(kPassing), name_of);
 INSTANTIATE_TEST_SUITE_P(Faulty, CarefulCaller, ::testing::ValuesIn(kFaulty), name_of);
 
-/// Searches the states of a class while every label says that the caller is to blame.
-closure::Evidence with_forced_labels(const std::string& file, const std::string& owner) {
-  programs::Wanted wanted;
-  wanted.program = file;
-  wanted.has_lawful_elements = true;
-  const auto project = programs::Project::open(wanted).value();
-  const check::Labeller labeller(
-      project->class_path(), [&](const std::string&) { return file; }, "");
-  check::StateSearcher searcher(*project, labeller, callers::Access::package,
-                                {.is_library = [](const std::string&) { return false; }});
-  closure::Request request{
-      .owner = owner, .most_work = 1'000'000, .aim = closure::Aim::any_failure};
-  request.blame = [&](const report::Cause& cause) {
-    closure::Blame blame = searcher.blame(cause);
-    blame.label = report::Label::rejected_argument;
-    return blame;
-  };
-  return searcher.search(request, {});
-}
-
-bool has_unexcused_throw(const closure::Evidence& found) {
-  return std::ranges::count(found.obstacles, closure::Rule::failures_are_confirmed,
-                            &closure::Obstacle::rule) > 0;
-}
-
-class ForcedLabel : public OfClass {};
+class ForcedLabel : public OfClass {
+ protected:
+  std::string file() { return lines_of(folder_.run("realpath S.java").out).at(0); }
+};
 
 TEST_P(ForcedLabel, ExcusesNoFailure) {
-  const closure::Evidence found =
-      with_forced_labels(lines_of(folder_.run("realpath S.java").out).at(0), "S");
+  const closure::Evidence found = searched_with(Labels::forced, file(), "S");
   EXPECT_TRUE(found.failures.empty());
-  EXPECT_TRUE(has_unexcused_throw(found));
+  EXPECT_FALSE(failing_methods(found).empty());
 }
 
 INSTANTIATE_TEST_SUITE_P(Faulty, ForcedLabel, ::testing::ValuesIn(kFaulty), name_of);
 
+// Each has a fault that the code cannot tell from a refusal. The words name its method.
+// clang-format off
+const std::vector<Case> kTwinsOfRefusals = {
+    {"IdAsIndex", with_list("public void drop(int id) { if (all.contains(id)) all.remove(id); }"), 0, "drop"},
+    {"NumbersFromOne", "private final boolean[] lit = new boolean[3];\n/** @param lamp 1, 2 or 3 */\npublic void light(int lamp) { lit[lamp] = true; }", 0, "light"},
+    {"PrefixBeyondTheEnd", with_list("public int atMost(int n) { return all.subList(0, n).size(); }"), 0, "atMost"},
+    {"GrowsOnlyOnce", "private int[] a = {0}; public void mark(int i) { if (a.length == 1 && i > 0) a = new int[2]; a[i] = 1; }", 0, "mark"},
+    {"DocumentedStaleIndex", with_list("private int end; public void note() { end = all.size() - 1; } public void clear() { all.clear(); }\n/** @throws IndexOutOfBoundsException without a note */\npublic int noted() { return all.get(end); }"), 0, "noted"},
+    {"DocumentedEarlyOverflow", "private final int[] a = new int[3]; private int n;\n/** @throws ArrayIndexOutOfBoundsException after three */\npublic void put(int x) { a[n + 1] = x; n++; }", 0, "put"},
+    {"DocumentedDivision", "private int slots = 1; public void shrink() { slots = 0; }\n/** @throws ArithmeticException on an overflow */\npublic int slot(int x) { return x % slots; }", 0, "slot"},
+};
+// clang-format on
+
+class TwinOfRefusal : public ForcedLabel {};
+
+TEST_P(TwinOfRefusal, IsAnObstacleOrIsListed) {
+  const closure::Evidence found = searched_with(Labels::forced, file(), "S");
+  const std::string method = GetParam().words;
+  EXPECT_TRUE(failing_methods(found).contains(method) ||
+              std::ranges::count(found.refused, "S." + method, &report::RefusedCall::method) > 0);
+}
+
+INSTANTIATE_TEST_SUITE_P(Faulty, TwinOfRefusal, ::testing::ValuesIn(kTwinsOfRefusals), name_of);
+
+/// The other guards are correct, or fail only for a caller whom the trusted facts exclude.
 TEST(ForcedLabels, LetNoFaultyClassOfTheCorpusPass) {
   HS_NEEDS_JDK();
-  const auto files = lines_of(shell("realpath proofs-tests/java/closure/guards/*.java").out);
-  ASSERT_GE(files.size(), 18U);
-  // Some of these fail only for a caller whom the trusted facts exclude.
-  for (const std::string& file : files)
-    EXPECT_TRUE(!with_forced_labels(file, std::filesystem::path(file).stem()).obstacles.empty() ||
-                shell("heapsum check --inputs built -j 1 --timeout 0 " + file).exit_code == 0)
-        << file;
+  for (const std::string name : {"Agenda", "Buckets", "Dock", "Inbox", "Journal", "Pile", "Recents",
+                                 "Tickets", "Timers", "Watchers"})
+    EXPECT_TRUE(shows_each_failure(
+        (root() / "proofs-tests/java/closure/guards" / (name + ".java")).string(), name));
 }
 
 class BuiltProject : public ::testing::Test {
@@ -208,13 +208,13 @@ TEST_F(BuiltProject, SeededCallsConstructANodeOnlyIfTheClassDoesNot) {
   private N top;
   public N top() { return top; }
   public int length(N n) { return n == null ? 0 : n.text.length(); }
-  public void each(Runnable r) { r.run(); }
+  public long age() { return System.nanoTime(); }
 )" + add + "}");
     return check("S.java");
   };
   EXPECT_TRUE(
       ends(with("public void add() { N n = new N(); n.text = \"\"; n.next = top; top = n; }"), 5,
-           "S.each(Runnable)"));
+           "S.age()"));
   EXPECT_TRUE(ends(with("public void add(N n) { n.next = top; top = n; }"), 10, "new S.N()"));
 }
 

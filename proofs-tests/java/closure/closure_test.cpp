@@ -240,5 +240,11 @@ TEST(Closure, NoMutantThatFailsOnAJvmIsClosed) {
                    "12 mutants, 0 wrong"));
 }
 
+TEST(Closure, NoMutantThatDiffersOnAJvmIsEquivalent) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(ends(shell("python3 -B tools/closure/false_pairs.py --mutants 12"), 0,
+                   "\n8 mutants, 0 wrong"));
+}
+
 }  // namespace
 }  // namespace heapsum::testing::closure_test
