@@ -18,7 +18,12 @@ constexpr task::Work kCheapSearch = 400'000;
 /// A bug leaves broken states, of which there are very many.
 constexpr task::Work kWorkAfterBug = 1'500'000;
 
-std::string first_few(const std::set<std::string>& names) {
+/// A constructor goes by its class, so that the list does not read like calls.
+std::string first_few(const std::set<std::string>& members) {
+  std::set<std::string> names;
+  for (const std::string& member : members)
+    names.insert(
+        without_twins(member.starts_with("new ") ? member.substr(member.find(' ') + 1) : member));
   constexpr std::ptrdiff_t kFew = 2;
   const std::ptrdiff_t shown = std::ssize(names) <= kFew + 1 ? std::ssize(names) : kFew;
   return fmt::format(
@@ -217,7 +222,7 @@ void Search::add_grounds(Evidence& to) const {
   if (!surface_.encapsulated().empty())
     to.trusted.insert(
         {"encapsulated", "callers write no field, read only public ones and construct no node: " +
-                             without_twins(first_few(surface_.encapsulated()))});
+                             first_few(surface_.encapsulated())});
   const OpaqueSteps& steps = paths_.opaque();
   if (has_nulls_ || (has_left_null_ && (!stop_.empty() || is_void())))
     to.trusted.insert({"non-null-arguments",
