@@ -218,7 +218,9 @@ class ScanWorkflow : public ::testing::Test {
 
 TEST_F(ScanWorkflow, FindsTheSeededBugsAndNothingElse) {
   HS_NEEDS_JDK();
-  const std::set<std::string> lines = results("", 10);
+  std::set<std::string> lines = results("", 10);
+  // The fault of Backlog.poll also breaks the container law, whose finding stands at append.
+  EXPECT_EQ(lines.erase("    Link link = new Link(order);"), 1U);
   for (const std::string& line : lines) EXPECT_NE(line.find("// bug"), std::string::npos) << line;
   EXPECT_GE(lines.size(), 16U);
   EXPECT_TRUE(fs::exists(folder_.path("target/bug-tests/depot/money/MoneyBugTest.java")));
