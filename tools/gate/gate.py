@@ -15,6 +15,7 @@ from pathlib import Path
 
 from gate_costs import MEAN_FACTOR, ROWS_OF_MEAN, Cost, Meter, mean_growth
 from gate_files import Entry, FormatError, Table, read_entries, read_table, write_entries, write_table
+from gate_passes import measure, passes_in
 from gate_rows import JARS, Row, lines_of, number_of
 from gate_rules import RESULTS, Answer, is_new_success, judged, losses, shipped_losses
 from gate_runs import Runner
@@ -183,6 +184,8 @@ def parse_options() -> argparse.Namespace:
     action.add_argument("--record", nargs=2, metavar=("COMMIT", "BINARY"), help="add a release's rows and its missing answers")
     action.add_argument("--stored", metavar="COMMIT", help="run nothing: judge a release's answers by the earlier ones")
     action.add_argument("--drop-repaired", action="store_true", help=f"also remove the repaired losses from {OPEN.name}")
+    action.add_argument("--without", nargs="+", metavar="PASS", choices=passes_in(ROOT),
+                        help="print what is lost without each of these passes, and the ratio of costs: %(choices)s")
     return parser.parse_args()
 
 
@@ -214,6 +217,9 @@ def main() -> int:
         trees = {inputs: tree_of(inputs, Path(scratch)) for inputs in {commit, *(row.inputs for row in table)}}
         table |= {Row(line, commit): {} for line in set(lines_of(trees[commit])) - {row.line for row in table}}
         runner = Runner(binary.resolve(), trees, Meter(Path(scratch)))
+        if options.without:
+            measure(options.without, chosen_rows(table, options), runner, options.jobs)
+            return 0
         if not options.record:
             return judge_binary(table, runner, options)
         record(table, commit, runner, options)

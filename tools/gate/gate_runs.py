@@ -7,7 +7,7 @@ import shutil
 import subprocess
 import tempfile
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from gate_costs import Meter, cost_in
@@ -29,6 +29,8 @@ class Runner:
     binary: Path
     trees: Mapping[str, Path]  # the inputs of each commit
     meter: Meter
+    without: str | None = None  # the pass to leave out; "" leaves out none, and only notes which ones run
+    passes_run: set[str] = field(default_factory=set)
 
     def provide(self, row: Row, folder: Path) -> None:
         for name in (name for name in row.programs if not name.startswith(JARS)):
@@ -49,6 +51,8 @@ class Runner:
         more = ["-j", "1"] * (words[0] in WITH_JOBS) + ["--report", f"json={REPORT}"] * has_json
         defaults = {name: value for name, value in os.environ.items() if not name.startswith("HEAPSUM_")}
         environment = defaults | self.meter.environment(folder / COUNTS)
+        if self.without is not None:
+            environment["HEAPSUM_WITHOUT"] = self.without
         report = folder / REPORT
         report.unlink(missing_ok=True)
         try:
@@ -56,6 +60,7 @@ class Runner:
                                   stdin=subprocess.DEVNULL, capture_output=True, errors="replace", timeout=HANG_SECONDS)
         except subprocess.TimeoutExpired:
             return "hang", ""
+        self.passes_run.update(re.findall(r"the pass (\S+) runs", done.stderr))
         # A finding gives exit code 10 even after a crash.
         end = "6" if "internal error" in done.stderr or "crashed with" in done.stderr else str(done.returncode)
         return end, report.read_text() if report.exists() else done.stdout
