@@ -107,8 +107,8 @@ bool Search::compare_versions(Run& run, Move& move) {
   const Difference found = differ_at_end(world_, constants_, run, start_.held);
   move.throws |= run.pair.new_end.kind != semantics::OutcomeKind::returned;
   if (!found || m.is_excluded) return true;
-  if (move.oddity == Oddity::careless || operands_.has_forbidden_null(m, move.operands)) {
-    const bool is_first_null = frontier_[move.state].by.oddity == Oddity::none &&
+  if (move.conduct == Conduct::careless || operands_.has_forbidden_null(m, move.operands)) {
+    const bool is_first_null = frontier_[move.state].by.conduct == Conduct::ordinary &&
                                operands_.has_forbidden_null(m, move.operands);
     has_nulls_ |= is_first_null;
     if (is_first_null && shared_.replays_with_null++ < kMostReplaysWithNull &&
@@ -127,7 +127,7 @@ bool Search::compare_versions(Run& run, Move& move) {
   if (found->is_of_identity) return false;
   auto& [states, last] = differing_[&m];
   if (std::exchange(last, move.state + 1) != move.state + 1 && std::has_single_bit(++states) &&
-      states <= kLastRepeated && move.oddity == Oddity::none)
+      states <= kLastRepeated && move.conduct == Conduct::ordinary)
     shared_.has_difference = is_confirmed(move, OtherVersion::Caller::careful);
   return false;
 }

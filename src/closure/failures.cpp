@@ -124,7 +124,7 @@ void Failures::note(Reached found, const Moves& moves, const Surface& surface) {
   const Move& call = *moves.back();
   found.is_odd = call.member->is_internal ||
                  (surface.is_trusting() && !uses_owner(moves, surface)) ||
-                 (moves.size() > 1 && moves[moves.size() - 2]->oddity != Oddity::none);
+                 (moves.size() > 1 && moves[moves.size() - 2]->conduct != Conduct::ordinary);
   auto at = std::ranges::find_if(all_, [&](const Tried& t) {
     return t.reached.method == found.method && t.reached.site == found.site &&
            (found.is_odd || !t.reached.is_odd);

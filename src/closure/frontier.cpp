@@ -7,7 +7,7 @@ const Frontier::Found* Frontier::add(State state, const Move& by) {
   auto& [form, alike] = *by_form_.try_emplace(std::move(state.form)).first;
   // An odd state must not hide another, or a bug would be blamed on its odd call.
   const auto may_hide = [](const Move& a, const Move& b) {
-    return a.oddity <= b.oddity && (a.is_plain || !b.is_plain);
+    return a.conduct <= b.conduct && (a.is_plain || !b.is_plain);
   };
   for (const std::size_t n : alike)
     if (state.facts.implies(found_[n].facts) && may_hide(found_[n].by, by)) return nullptr;
@@ -21,7 +21,7 @@ const Frontier::Found* Frontier::add(State state, const Move& by) {
   });
   alike.push_back(found_.size());
   found_.push_back({&form, std::move(state.facts), state.size, by,
-                    state.further_held + (by.oddity != Oddity::none ? 1 : 0)});
+                    state.further_held + (by.conduct != Conduct::ordinary ? 1 : 0)});
   reopen(alike.back());
   return &found_.back();
 }
@@ -51,7 +51,7 @@ std::optional<std::uint32_t> Frontier::least_plain() const {
 bool Frontier::admit_careless() {
   if (std::exchange(has_careless_, true)) return false;
   for (std::size_t n = 0; n < found_.size(); ++n)
-    if (found_[n].by.oddity == Oddity::careless) reopen(n);
+    if (found_[n].by.conduct == Conduct::careless) reopen(n);
   return true;
 }
 
@@ -61,7 +61,7 @@ void Frontier::owe_careless_turn(std::size_t state) {
 
 void Frontier::reopen(std::size_t state) {
   const Found& one = found_[state];
-  if (!one.is_covered && (has_careless_ || one.by.oddity != Oddity::careless))
+  if (!one.is_covered && (has_careless_ || one.by.conduct != Conduct::careless))
     waiting_.emplace(one.rank(), state);
   if (!one.is_covered && one.by.is_plain) plain_.emplace(one.size, state);
 }

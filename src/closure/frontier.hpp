@@ -27,8 +27,8 @@ struct From {
 };
 
 /// How far calls are from ordinary ones.
-enum class Oddity : std::uint8_t {
-  none,
+enum class Conduct : std::uint8_t {
+  ordinary,
   odd,      // one passes null, or is of an internal helper
   careless  // one does what callers are trusted not to do, so its states only show that lines can run
 };
@@ -38,7 +38,7 @@ struct Move {
   std::size_t state = 0;
   const Member* member = nullptr;
   std::vector<From> operands{};
-  Oddity oddity = Oddity::none;  // of all calls up to this one
+  Conduct conduct = Conduct::ordinary;  // of all calls up to this one
   bool throws = false, writes = true;
   std::vector<From> kept{};
   bool breaks_protocol = false;  // of an iterator

@@ -54,14 +54,14 @@ void Search::expand(Frontier::Turn turn) {
           head_start() == Frontier::HeadStart::over_all)
         return frontier_.postpone(state);
       Move move{state, &m, std::move(operands)};
-      move.is_plain =
-          from.by.is_plain && m.is_plain && operands_.oddity(m, move.operands) == Oddity::none;
+      move.is_plain = from.by.is_plain && m.is_plain &&
+                      operands_.conduct(m, move.operands) == Conduct::ordinary;
       if (is_in_turn(move, turn) && !from.is_covered && !is_void() && reason_to_stop().empty())
         call(std::move(move));
     }
   }
   if (turn.members == others || turn.members == careless) return;
-  const Move drop{.state = state, .oddity = from.by.oddity, .is_plain = from.by.is_plain};
+  const Move drop{.state = state, .conduct = from.by.conduct, .is_plain = from.by.is_plain};
   const Location first = start_.held[0], second = start_.held[1], handle = start_.held[kHandle];
   if (!first.is_null()) keep(start_.run, drop, {second, {}, handle});
   if (!second.is_null()) keep(start_.run, drop, {second, first, handle});
@@ -75,7 +75,7 @@ bool Search::keeps_invariants(std::size_t state) {
            world_.may_hold(run.config.path, !std::get<Formula>(end.value));
   };
   for (const Member& m : surface_.members()) {
-    if (m.invariant.empty() || frontier_[state].by.oddity == Oddity::careless) continue;
+    if (m.invariant.empty() || frontier_[state].by.conduct == Conduct::careless) continue;
     for (std::vector<From>& operands : operands_.of(m, start_)) {
       const Move test{state, &m, std::move(operands)};
       found_.invariants.insert(m.invariant);
@@ -111,7 +111,7 @@ bool Search::may_wait(const Move& move) {
     return true;
   }
   return has_nulls_ && frontier_[move.state].rank() >= kRankWithoutNull &&
-         operands_.oddity(m, move.operands) == Oddity::careless;
+         operands_.conduct(m, move.operands) == Conduct::careless;
 }
 
 bool Search::is_in_turn(const Move& move, Frontier::Turn turn) {
@@ -128,7 +128,7 @@ bool Search::is_in_turn(const Move& move, Frontier::Turn turn) {
 void Search::call(Move move) {
   const Frontier::Found& from = frontier_[move.state];
   const Member& m = *move.member;
-  move.oddity = std::max(from.by.oddity, operands_.oddity(m, move.operands));
+  move.conduct = std::max(from.by.conduct, operands_.conduct(m, move.operands));
   const Member* test = surface_.test_before(m);
   if (test != nullptr) {
     Move careful = move;
@@ -138,7 +138,7 @@ void Search::call(Move move) {
   const callers::IteratorUse use =
       is_on_handle(move) ? from.facts.iterator : callers::IteratorUse();
   move.breaks_protocol = !use.allows(m.protocol) && (test != nullptr || !is_move(m.protocol));
-  if (move.breaks_protocol) move.oddity = Oddity::careless;
+  if (move.breaks_protocol) move.conduct = Conduct::careless;
   has_iterators_ |= move.breaks_protocol;
   make(move);
 }
@@ -147,7 +147,7 @@ void Search::make(const Move& move) {
   const Frontier::Found& from = frontier_[move.state];
   const bool is_large =
       from.size >= kSizeWithoutCare || from.extras > (start_.held[kHandle].is_null() ? 1U : 2U);
-  if (move.oddity == Oddity::careless && is_large && (has_nulls_ || !passes_null(move))) return;
+  if (move.conduct == Conduct::careless && is_large && (has_nulls_ || !passes_null(move))) return;
   for (const From operand : move.operands)
     if (operand.kind == From::Kind::made) {
       const drivers::Callable& maker = surface_.makers()[operand.index];
@@ -189,20 +189,20 @@ std::vector<Run> Search::paths_of(const Move& move) {
     if (!reason_to_stop().empty()) return {};
     ends = ends_of(move, start_);
   } while (std::ranges::any_of(ends, [&](Run& run) { return has_new_constants(run); }));
-  if (move.oddity != Oddity::careless && (!m.is_default || !ends.empty())) called_.insert(&m);
+  if (move.conduct != Conduct::careless && (!m.is_default || !ends.empty())) called_.insert(&m);
   if (move.is_plain && called_.contains(&m)) called_plainly_.insert(&m);
   for (const Run& run : ends) must_restart_ |= operands_.open(run.looked_into);
   if (must_restart_) return {};
   for (const Run& run : ends)
     if (run.obstacle) note_obstacle(run, move);
   if (std::erase_if(ends, [](const Run& run) { return run.obstacle.has_value(); }) > 0 &&
-      move.oddity != Oddity::careless)
+      move.conduct != Conduct::careless)
     in_vain_[&m] += world_.work() - before;
   return ends;
 }
 
 void Search::note_obstacle(const Run& run, const Move& move) {
-  if (move.oddity == Oddity::careless || run.has_null_result) {
+  if (move.conduct == Conduct::careless || run.has_null_result) {
     has_nulls_ |= passes_null(move) || run.has_null_result;
     return;
   }
@@ -223,11 +223,11 @@ bool Search::has_new_constants(Run& run) {
 
 void Search::go_on(Run& run, Move move) {
   move.throws = run.config.outcome().kind != semantics::OutcomeKind::returned;
-  if (run.has_null_result) move.oddity = Oddity::careless;
+  if (run.has_null_result) move.conduct = Conduct::careless;
   has_nulls_ |= run.has_null_result;
   if (surface_.is_pair()) {
     if (!compare_versions(run, move)) return;
-  } else if (move.throws && frontier_[move.state].by.oddity != Oddity::careless &&
+  } else if (move.throws && frontier_[move.state].by.conduct != Conduct::careless &&
              !move.breaks_protocol && !run.has_null_result && !move.member->is_excluded) {
     note_throw(run, move);
   }
@@ -235,10 +235,10 @@ void Search::go_on(Run& run, Move move) {
   move.writes = has_written(start_.run.config.heap, run.config.heap);
   // No replay gets past a failed assertion, so the state after one must not stand for others.
   if (!run.config.kont.empty()) {
-    if (move.writes && move.oddity != Oddity::careless)
+    if (move.writes && move.conduct != Conduct::careless)
       note(*move.member,
            {Rule::only_size_cuts, {}, "leaves an unexplored state after a failed assertion"});
-    has_nulls_ |= move.oddity == Oddity::careless && passes_null(move);
+    has_nulls_ |= move.conduct == Conduct::careless && passes_null(move);
     return;
   }
   const Location result = kept_result(run, move);
@@ -328,7 +328,7 @@ void Search::note_throw(const Run& run, const Move& move) {
       seen.has_frame_of_program && thrown == "UnsupportedOperationException")
     unless_returning_.emplace(move.member,
                               "gets UnsupportedOperationException in only some states");
-  if (cause.stack.size() > 1 && move.oddity == Oddity::none && !blame->is_ignored &&
+  if (cause.stack.size() > 1 && move.conduct == Conduct::ordinary && !blame->is_ignored &&
       thrown != "UnsupportedOperationException")
     only_throwing_.emplace(move.member, thrown);
 }
@@ -389,11 +389,11 @@ Held Search::add(const Run& run, Move move, Held roots, Location result) {
   Held held = std::move(state.held);
   follow_iterators(run, held, result, move, state.facts);
   const Move& before = frontier_[move.state].by;
-  if (move.oddity == Oddity::careless) {
+  if (move.conduct == Conduct::careless) {
     move.careless_steps = static_cast<std::uint8_t>(before.careless_steps + 1);
     move.nulls = static_cast<std::uint8_t>(before.nulls + (passes_null(move) ? 1 : 0));
   }
-  move.is_plain &= move.oddity == Oddity::none && held[1].is_null();
+  move.is_plain &= move.conduct == Conduct::ordinary && held[1].is_null();
   for (const Location l : held) {
     const auto n =
         static_cast<std::size_t>(std::ranges::find(start_.held, l) - start_.held.begin());
@@ -410,15 +410,15 @@ Held Search::add(const Run& run, Move move, Held roots, Location result) {
     bounded_.insert(of.name);
     found_.bounded.insert(of.is_array ? "elements in an array"
                                       : drivers::short_name(of.name) + " objects");
-    if (move.oddity != Oddity::careless) paths_.coverage().drop(run);
+    if (move.conduct != Conduct::careless) paths_.coverage().drop(run);
     return held;
   }
   paths_.coverage().settle(run);
   if (!state.flaw.empty()) {
     note_lost_state(move, {Rule::only_size_cuts, "a state", std::string(state.flaw)});
   } else if (const Frontier::Found* added = frontier_.add(std::move(state), move)) {
-    has_nulls_ |= move.oddity == Oddity::careless && passes_null(move);
-    must_restart_ |= move.oddity != Oddity::careless && states_.find_counters(*added->form);
+    has_nulls_ |= move.conduct == Conduct::careless && passes_null(move);
+    must_restart_ |= move.conduct != Conduct::careless && states_.find_counters(*added->form);
   }
   return held;
 }
@@ -436,7 +436,7 @@ void Search::follow_iterators(const Run& run, const Held& held, Location result,
     if (move.member == nullptr || is_operand || l == result || !move.writes) continue;
     move.writes_in_query = true;
     if (callers::ends_iteration(move.member->callable.name.name)) {
-      move.oddity = Oddity::careless;
+      move.conduct = Conduct::careless;
       has_iterators_ = true;
     }
   }

@@ -100,8 +100,8 @@ bool Operands::has_forbidden_null(const Member& member, const std::vector<From>&
   return false;
 }
 
-Oddity Operands::oddity(const Member& member, const std::vector<From>& operands) const {
-  Oddity most = member.is_internal ? Oddity::odd : Oddity::none;
+Conduct Operands::conduct(const Member& member, const std::vector<From>& operands) const {
+  Conduct most = member.is_internal ? Conduct::odd : Conduct::ordinary;
   for (std::size_t n = 0; n < operands.size(); ++n) {
     if (!operands[n].has_null() || is_allowed_null(member, operands, n)) continue;
     const std::string& type = member.callable.operands[n];
@@ -110,7 +110,7 @@ Oddity Operands::oddity(const Member& member, const std::vector<From>& operands)
     const auto fits = [&](const std::string& held) { return surface_.takes(type, held); };
     const bool is_own = is_whole && (surface_.is_built_inside(class_in(type)) ||
                                      std::ranges::any_of(surface_.held(), fits));
-    most = std::max(most, surface_.is_trusting() && !is_own ? Oddity::careless : Oddity::odd);
+    most = std::max(most, surface_.is_trusting() && !is_own ? Conduct::careless : Conduct::odd);
   }
   return most;
 }

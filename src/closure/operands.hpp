@@ -17,7 +17,7 @@ class Operands {
   /// the classes in `attached`.
   [[nodiscard]] std::optional<Obstacle> lack(const std::string& owner, const Member& member,
                                              const std::set<std::string>& attached) const;
-  [[nodiscard]] Oddity oddity(const Member& member, const std::vector<From>& operands) const;
+  [[nodiscard]] Conduct conduct(const Member& member, const std::vector<From>& operands) const;
   /// A null is not for a parameter that is marked @Nullable.
   [[nodiscard]] bool has_forbidden_null(const Member& member,
                                         const std::vector<From>& operands) const;

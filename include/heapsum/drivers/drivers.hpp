@@ -79,7 +79,7 @@ std::string without_contracts(const std::string& statement);
 struct Script;
 
 /// The measures by which inputs differ from those that people write.
-struct Oddity {
+struct InputTraits {
   std::uint64_t largest = 0;                    // magnitude of a number, also of one in a string
   bool has_negative = false, has_huge = false;  // outside strings
   bool has_alias = false;                       // an object is passed again
@@ -104,7 +104,7 @@ struct Driver {
   [[nodiscard]] std::vector<JavaStatement> statements(const jvm::Draws& draws) const;
   /// Some of the values belong to the prefix, and the last calls have values of their own.
   [[nodiscard]] bool has_prefix(const jvm::Draws& draws) const;
-  [[nodiscard]] Oddity oddity(const jvm::Draws& draws) const;
+  [[nodiscard]] InputTraits traits(const jvm::Draws& draws) const;
 };
 
 /// Several threads may use it at once, while no other uses the Api.

@@ -15,12 +15,12 @@
 namespace heapsum::report {
 
 struct ScanFinding {
-  Defect defect;                         // with a label and a fingerprint
-  std::string owner{};                   // the internal name of the class whose method is called
-  std::string method{};                  // its name
-  bool is_known = false;                 // the baseline has it
-  std::string group{};                   // findings with one cause share it
-  std::size_t oddity = 0;                // of its input
+  Defect defect;               // with a label and a fingerprint
+  std::string owner{};         // the internal name of the class whose method is called
+  std::string method{};        // its name
+  bool is_known = false;       // the baseline has it
+  std::string group{};         // findings with one cause share it
+  std::size_t input_rank = 0;  // higher for an input that is less like those that people write
   bool needs_particular_values = false;  // ordinary ones did not reproduce it
   /// The calls of its test, which check the JML contracts. Those of the defect are as people write them.
   std::vector<std::string> woven_calls{};

@@ -35,10 +35,9 @@ constexpr std::size_t kShares = 5;
 
 bool is_safe(const CheckedMethod& m) { return m.table.verdict() == Verdict::safe; }
 
-/// Adds what no search of a method knows: the excuses, the subclasses, and the parts that were not read.
-CheckFindings concluded(std::vector<CheckedMethod> checked, const Settings& settings,
-                        Supply& supply, const programs::TargetList& all,
-                        std::optional<BuiltInputs>& built) {
+/// Adds what no search of a method knows: the excuses, the audit, the subclasses, and the parts that were not read.
+CheckFindings audited(std::vector<CheckedMethod> checked, const Settings& settings, Supply& supply,
+                      const programs::TargetList& all, std::optional<BuiltInputs>& built) {
   std::vector<report::Defect*> defects;
   for (CheckedMethod& m : checked)
     std::ranges::copy(m.table.defects(), std::back_inserter(defects));
@@ -163,11 +162,9 @@ void label_defects(const std::vector<std::size_t>& methods, std::vector<CheckedM
     for (report::Defect* d : checked[at].table.defects()) *d = std::move(*told++);
 }
 
-/// Tells the defects of each class which calls lead to them, and then gives all source locations the project's paths.
-/// Returns the facts that it has trusted.
-std::set<report::TrustedFact> finish_classes(Supply& supply, const Settings& settings,
-                                             Clock::time_point begin, jvm::Machine* java,
-                                             std::vector<CheckedMethod>& checked) {
+/// Labels the defects of each class, and with --calls tells them which calls lead to them.
+void label_classes(Supply& supply, const Settings& settings, Clock::time_point begin,
+                   jvm::Machine* java, std::vector<CheckedMethod>& checked) {
   const programs::TargetList& list = supply.list();
   const programs::Project* project = list.is_project() ? list.project.get() : nullptr;
   std::map<std::string, std::vector<std::size_t>> failing;
@@ -183,12 +180,21 @@ std::set<report::TrustedFact> finish_classes(Supply& supply, const Settings& set
       tell_what_makes(targets, settings, begin, java, found, project);
     });
   }
-  add_reached(supply, settings, checked);
-  std::set<report::TrustedFact> trusted = judge_functions(supply, settings, begin, checked);
-  add_built_states(supply, settings, end, java, checked);
-  for (std::size_t at = 0; project != nullptr && at < checked.size(); ++at)
-    relocate(*project, supply.outlines().methods[at], checked[at].table);
-  return trusted;
+}
+
+/// Adds what the verdicts rest on, and the sources that the report quotes.
+void add_grounds(CheckFindings& f, const Supply& supply, const programs::TargetList& targets,
+                 const std::set<report::TrustedFact>& trusted, std::optional<BuiltInputs>& built) {
+  f.grounds = grounds_of(supply.outlines(), targets.project.get(), f.methods);
+  for (const report::TrustedFact& fact : trusted)
+    if (std::ranges::count(f.grounds.trusted, fact.name, &report::TrustedFact::name) == 0)
+      f.grounds.trusted.insert(fact);
+  if (built) built->add_grounds(f.grounds);
+  if (targets.project && targets.project->has_all_entries() && f.gate() <= Verdict::within_bounds)
+    f.grounds.unchecked.merge(wrapped_references(*targets.project));
+  if (targets.java) lead_overflows(targets, f);
+  f.sources =
+      targets.is_project() ? source_files(*targets.project, f) : source_files(supply.outlines(), f);
 }
 
 /// A counterexample has the names of the program that was searched, so its test needs that program.
@@ -209,34 +215,29 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
                                                   cluster::Job* job, programs::Targets* for_page) {
   const Clock::time_point begin = Clock::now();
   const Clock::time_point start = begin - targets.took;
+  const task::Deadline end = task::deadline_of(settings.how.budget.timeout_seconds, start);
   const std::unique_ptr<jvm::Machine> java = machine_for(targets, settings);
   std::optional<BuiltInputs> built;
-  if (settings.has_built_inputs)
-    built.emplace(targets, settings, task::deadline_of(settings.how.budget.timeout_seconds, start),
-                  java.get());
+  if (settings.has_built_inputs) built.emplace(targets, settings, end, java.get());
   Supply supply(built ? built->stateless() : targets, settings.how.budget.of_run);
   std::vector<report::FoundInvariants> invariants;
   std::vector<CheckedMethod> checked =
       in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
   if (std::string wrong = supply.error(); !wrong.empty()) return Failure{std::move(wrong)};
-  if (for_page != nullptr)
-    *for_page = shown_on_page(supply, checked,
-                              task::deadline_of(settings.how.budget.timeout_seconds, start));
+  if (for_page != nullptr) *for_page = shown_on_page(supply, checked, end);
   std::set<report::TrustedFact> trusted;
-  if (targets.java) trusted = finish_classes(supply, settings, start, java.get(), checked);
+  if (targets.java) {
+    label_classes(supply, settings, start, java.get(), checked);
+    add_reached(supply, settings, checked);
+    trusted = judge_functions(supply, settings, start, checked);
+    add_built_states(supply, settings, end, java.get(), checked);
+    for (std::size_t at = 0; supply.list().is_project() && at < checked.size(); ++at)
+      relocate(*supply.list().project, supply.outlines().methods[at], checked[at].table);
+  }
   if (built) std::ranges::move(built->check(), std::back_inserter(checked));
-  CheckFindings f = concluded(std::move(checked), settings, supply, targets, built);
+  CheckFindings f = audited(std::move(checked), settings, supply, targets, built);
   f.invariants = std::move(invariants);
-  f.grounds = grounds_of(supply.outlines(), targets.project.get(), f.methods);
-  for (const report::TrustedFact& fact : trusted)
-    if (std::ranges::count(f.grounds.trusted, fact.name, &report::TrustedFact::name) == 0)
-      f.grounds.trusted.insert(fact);
-  if (built) built->add_grounds(f.grounds);
-  if (targets.project && targets.project->has_all_entries() && f.gate() <= Verdict::within_bounds)
-    f.grounds.unchecked.merge(wrapped_references(*targets.project));
-  if (targets.java) lead_overflows(targets, f);
-  f.sources =
-      targets.is_project() ? source_files(*targets.project, f) : source_files(supply.outlines(), f);
+  add_grounds(f, supply, targets, trusted, built);
   finish(f, targets, settings, begin);
   return f;
 }

@@ -11,6 +11,7 @@
 #include <heapsum/task/scheduler.hpp>
 
 #include "java/reached.hpp"
+#include "passes.hpp"
 #include "states/built_states.hpp"
 #include "targets/shared_attempts.hpp"
 
@@ -48,7 +49,7 @@ class Checker {
         carried_(targets.size()) {}
 
   std::vector<CheckedMethod> all() && {
-    if (are_calls_an_opinion(settings_)) {
+    if (are_calls_an_opinion(settings_) && pass::kSeededCalls.runs()) {
       settings_.callers->start_ahead();
       settings_.callers->sample(proved_at_once());
     }
@@ -98,7 +99,9 @@ class Checker {
   /// Returns the methods that a very brief attempt proves. Many methods get few calls each anyway, and take long to lower.
   std::set<programs::Entry> proved_at_once() {
     std::set<programs::Entry> all;
-    if (targets_.size() > programs::kFewMethods || settings_.trust != jvm::Trust::caged) return all;
+    if (targets_.size() > programs::kFewMethods || settings_.trust != jvm::Trust::caged ||
+        !pass::kQuickProofs.runs())
+      return all;
     Deadline end = end_;
     if (end) end = Clock::now() + (*end - Clock::now()) / kPartForLowBounds;
     Work spent = 0;
@@ -113,7 +116,7 @@ class Checker {
 
   /// Calls make every property of the method fail that a brief attempt leaves open, so the solver need not go on.
   bool is_decided_by_calls(std::size_t at) {
-    if (!may_be_decided_by_calls(targets_, at, settings_)) return false;
+    if (!may_be_decided_by_calls(targets_, at, settings_) || !pass::kEarlyStop.runs()) return false;
     CheckedMethod m = shared_.attempt(at, settings_.how, end_, {.most = task::kBriefWork / 5});
     if (!m.is_stopped() || m.table.has_open_beside(failures_by_calls(targets_, at, settings_)))
       return false;
@@ -126,7 +129,8 @@ class Checker {
   /// The opinion counts only at the end, because a defect that a path leads to has a condition and a smaller input.
   void ask_jvm(std::size_t at, const CheckedMethod& so_far) {
     if (!settings_.has_second_opinion || settings_.trust != jvm::Trust::caged || !is_java() ||
-        so_far.has_defect() || carried_[at].opinion || is_over(end_))
+        so_far.has_defect() || carried_[at].opinion || is_over(end_) ||
+        !pass::kSampledInputs.runs())
       return;
     task::Claim claim = task::Claim::open;
     if (so_far.table.verdict() == Verdict::safe) claim = task::Claim::proved;
@@ -168,7 +172,7 @@ class Checker {
     task::Rung given{turn.applied_to(settings_.how), turn.deadline};
     const auto limits = task::lowest(given.how.limits, task::kAllBounds);
     if (!limits || given.how.budget.max_paths || !(turn.deadline || turn.work) ||
-        !(is_java() || is_patient()))
+        !(is_java() || is_patient()) || !pass::kLowestBounds.runs())
       return within_given(turn.task, given);
     task::Settings low = given.how;
     low.limits = *limits;
@@ -247,6 +251,7 @@ class Checker {
     std::erase_if(open, [&](std::size_t at) {
       return !is_open(checked_[at]) || checked_[at].has_defect() != (until == Until::end);
     });
+    if (open.empty() || !pass::kHigherBounds.runs()) return;
     scheduler_.round(open, [&](const Turn& turn) {
       task::Rung given{turn.applied_to(settings_.how), turn.deadline};
       if (!is_patient() || until == Until::end)
@@ -273,6 +278,7 @@ class Checker {
       return m.is_stopped() || !m.left_out_by().arrays || m.has_defect() ||
              literal_lengths_of(at).empty();
     });
+    if (open.empty() || !pass::kLiteralLengths.runs()) return;
     scheduler_.round(open, [&](const Turn& turn) {
       task::Rung rung{turn.applied_to(settings_.how), turn.deadline,
                       kBriefInAll / std::max<Work>(open.size(), 2)};

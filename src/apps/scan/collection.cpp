@@ -34,9 +34,9 @@ std::string without_numbers(std::string_view name) {
 }
 
 /// In units of one statement.
-std::size_t rank_of(const drivers::Oddity& oddity) {
-  return static_cast<std::size_t>(std::bit_width(oddity.largest)) / 3 +
-         (oddity.has_negative || oddity.has_huge ? 3U : 0U) + (oddity.has_lambda_result ? 2U : 0U);
+std::size_t rank_of(const drivers::InputTraits& traits) {
+  return static_cast<std::size_t>(std::bit_width(traits.largest)) / 3 +
+         (traits.has_negative || traits.has_huge ? 3U : 0U) + (traits.has_lambda_result ? 2U : 0U);
 }
 
 bool is_of_collection_law(const Defect& d) {
@@ -97,15 +97,15 @@ std::optional<Location> Collection::place(Defect& defect) const {
 std::optional<Location> Collection::place(Failed& failed) const {
   Defect& d = failed.defect;
   auto at = place(d);
-  if (!at || !failed.oddity || d.label != Label::unreached_state) return at;
+  if (!at || !failed.traits || d.label != Label::unreached_state) return at;
   const report::Cause::Frame& frame = *own_frame(d);
   const classfile::Method* m = labeller_.method_of(frame);
   // Many a correct loop waits for a lambda to return another value.
-  if (d.is_endless_loop() && failed.oddity->has_lambda_result)
+  if (d.is_endless_loop() && failed.traits->has_lambda_result)
     d.label_reason = "a function that always returns the same value";
   else if (m != nullptr && !labeller_.has_source(frame))
     d.label_reason =
-        rejection_by_input(d, *failed.oddity, *classes().find(frame.owner).value(), *m);
+        rejection_by_input(d, *failed.traits, *classes().find(frame.owner).value(), *m);
   d.label = d.label_reason.empty() ? Label::bug : Label::rejected_argument;
   return at;
 }
@@ -141,13 +141,13 @@ std::set<Location> Collection::bugs() const {
 }
 
 const Defect* Collection::add(Failed failed, const programs::Entry& entry, Rank rank) {
-  constexpr std::size_t kOddityOfLate = 1000;
+  constexpr std::size_t kRankOfLate = 1000;
   Defect& defect = failed.defect;
   const auto at = place(failed);
   if (!at) return nullptr;
   const std::vector<std::string> woven_calls = defect.scenario.statements;
   for (std::string& call : defect.scenario.statements) call = drivers::without_contracts(call);
-  if (failed.oddity) {
+  if (failed.traits) {
     // The input of a driver means nothing to people.
     defect.call = fmt::format("{}", fmt::join(defect.scenario.statements, " "));
     defect.input.reset();
@@ -166,9 +166,9 @@ const Defect* Collection::add(Failed failed, const programs::Entry& entry, Rank 
   report::ScanFinding finding{std::move(defect), entry.owner, method.substr(method.rfind('.') + 1)};
   finding.woven_calls = woven_calls;
   finding.needs_particular_values = failed.needs_particular_values;
-  if (failed.oddity)
-    finding.oddity = rank_of(*failed.oddity) + finding.defect.scenario.statements.size();
-  if (rank == Rank::late) finding.oddity += kOddityOfLate;
+  if (failed.traits)
+    finding.input_rank = rank_of(*failed.traits) + finding.defect.scenario.statements.size();
+  if (rank == Rank::late) finding.input_rank += kRankOfLate;
   return &findings_.insert_or_assign(*at, std::move(finding)).first->second.defect;
 }
 

@@ -17,10 +17,10 @@ namespace heapsum::scan {
 /// File, line, kind of failure and expression. A failure that only a JVM has run has no expression.
 using Location = std::tuple<std::string, std::uint32_t, std::string, std::string>;
 
-/// A failure of calls has the oddity of their values, and one on a symbolic input has none.
+/// A failure of calls has the traits of their values, and one on a symbolic input has none.
 struct Failed {
   report::Defect defect{};
-  std::optional<drivers::Oddity> oddity{};
+  std::optional<drivers::InputTraits> traits{};
   jvm::Draws draws{};  // on which a fuzzer reproduces it
   bool needs_particular_values = false;
   std::string subject{};  // as in jvm::FailedRun

@@ -50,14 +50,14 @@ bool has_own_input(const classfile::Method* entry) {
 }
 
 /// A loop that recurses, as one over all permutations does, takes long on small inputs too.
-bool may_just_be_long(const drivers::Oddity& oddity, const jvm::FailedRun& run) {
+bool may_just_be_long(const drivers::InputTraits& traits, const jvm::FailedRun& run) {
   const auto is_repeated = [&](const auto& frame) {
     return frame.method == run.stack[0].method &&
            std::ranges::count_if(run.stack, [&](const auto& other) {
              return other.method == frame.method && other.line == frame.line;
            }) > 1;
   };
-  return oddity.largest > kSmallNumber || std::ranges::any_of(run.stack, is_repeated);
+  return traits.largest > kSmallNumber || std::ranges::any_of(run.stack, is_repeated);
 }
 
 std::string obstacle_in(const jvm::Fuzzed& fuzzed) {
@@ -133,13 +133,13 @@ class ConcretePass {
     if ((!is_bug && !with_.shown.contains(*defect.label)) ||
         with_.collection.labeller().is_suppressed(*defect.cause)) {
       if (with_.group.clauses.empty())
-        into.failures.push_back({std::move(defect), drivers::Oddity{}});
+        into.failures.push_back({std::move(defect), drivers::InputTraits{}});
       return;
     }
     if (!is_bug && !listed_.insert(*at).second) return;
     // Without a source, a setting of 0 excuses a failure, so only a failure that needs one may keep it.
     std::vector<std::size_t> positive;
-    if (!with_.collection.has_source(defect)) positive = driver.oddity(run.draws).settings;
+    if (!with_.collection.has_source(defect)) positive = driver.traits(run.draws).settings;
     auto least = with_.fuzzer.shrink(driver.classes, run.draws, positive, attempt_.patience);
     // The JVM that shrinks may have ended, or have the state of earlier runs. Only a replay decides.
     if (!least && !is_without_end(run)) least = run;
@@ -163,21 +163,21 @@ class ConcretePass {
     const auto made = with_.drivers.make(wish);
     if (!made) return {};
     const drivers::Driver& driver = made.value();
-    const drivers::Oddity oddity = driver.oddity(run.draws);
+    const drivers::InputTraits traits = driver.traits(run.draws);
     // Such a loop is a rejection, and its replay is costly.
-    if (run.exception.empty() && oddity.has_lambda_result &&
+    if (run.exception.empty() && traits.has_lambda_result &&
         !with_.shown.contains(report::Label::rejected_argument))
       return {};
     check::Attempted described = check::attempt_driver(with_.drivers, driver, attempt_);
     for (Defect& d : described.defects)
-      if (d.is_on_jvm || !d.why_no_jvm.empty()) return Failed{std::move(d), oddity, run.draws};
+      if (d.is_on_jvm || !d.why_no_jvm.empty()) return Failed{std::move(d), traits, run.draws};
     // Only the machine knows which clause of a contract a line belongs to.
     if (!with_.group.clauses.empty()) return {};
     Defect d = defect_of(run, with_.collection, attempt_);
     d.cause->filled_fields.emplace();  // nothing shows that the calls have set a field
     if (!with_.collection.place(d)) return {};
     const classfile::Method* entry = with_.collection.labeller().method_of(d.cause->stack.back());
-    if (run.exception.empty() && (has_own_input(entry) || may_just_be_long(oddity, run))) return {};
+    if (run.exception.empty() && (has_own_input(entry) || may_just_be_long(traits, run))) return {};
     const jvm::Ending end = replayed_alone(
         with_.drivers, driver, run.exception.empty() ? kForEndlessRun : kForReplay, attempt_);
     if (end.kind == jvm::Ending::Kind::absent) {
@@ -189,7 +189,7 @@ class ConcretePass {
     d.is_on_jvm = true;
     d.replayed_on = "a Java virtual machine";
     d.scenario.statements = driver.java(run.draws, drivers::Notation::statements);
-    return Failed{std::move(d), oddity, run.draws};
+    return Failed{std::move(d), traits, run.draws};
   }
 
   const ConcreteContext& with_;

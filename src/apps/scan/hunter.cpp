@@ -125,10 +125,10 @@ Reached Hunter::symbolically(const Search& search, check::Attempt attempt) {
   reached.attempted = check::attempt_driver(drivers_[search.group], driver.value(), attempt);
   for (report::Defect& d : std::exchange(reached.attempted.defects, {})) {
     const jvm::Draws draws = driver.value().draws_in(d.scenario);
-    drivers::Oddity oddity = driver.value().oddity(draws);
+    drivers::InputTraits traits = driver.value().traits(draws);
     // The solver gives 0 to any number that does not matter, so a 0 is evidence only for a divisor.
-    oddity.has_nonpositive_setting &= d.kind == report::OutcomeKind::division_by_zero;
-    reached.failures.push_back({std::move(d), oddity, draws});
+    traits.has_nonpositive_setting &= d.kind == report::OutcomeKind::division_by_zero;
+    reached.failures.push_back({std::move(d), traits, draws});
   }
   return reached;
 }

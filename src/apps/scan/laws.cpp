@@ -120,7 +120,7 @@ class LawSearch {
     d.replayed_on = "a Java virtual machine";
     d.scenario.statements = driver.value().java(run.draws, drivers::Notation::statements);
     into.failures.push_back(
-        {std::move(d), driver.value().oddity(run.draws), run.draws, false, run.subject});
+        {std::move(d), driver.value().traits(run.draws), run.draws, false, run.subject});
   }
 
   const ConcreteContext& with_;

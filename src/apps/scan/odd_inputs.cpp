@@ -34,7 +34,8 @@ bool is_precondition(const classfile::ClassFile& c, const classfile::Code& code,
 
 }  // namespace
 
-std::string_view rejection_by_input(const report::Defect& defect, const drivers::Oddity& oddity,
+std::string_view rejection_by_input(const report::Defect& defect,
+                                    const drivers::InputTraits& traits,
                                     const classfile::ClassFile& c, const classfile::Method& m) {
   const auto asks_iterator = [&](const classfile::Instruction& i) {
     return classfile::is_call(i.opcode) && called(c, i).name == "hasNext" &&
@@ -44,18 +45,18 @@ std::string_view rejection_by_input(const report::Defect& defect, const drivers:
       std::ranges::any_of(m.code->instructions, asks_iterator))
     return "an iterator that never ends the loop, in code without a source";
   const std::string& thrown = defect.cause->thrown;
-  if (thrown == "java/util/ConcurrentModificationException" && oddity.has_alias)
+  if (thrown == "java/util/ConcurrentModificationException" && traits.has_alias)
     return "a collection that is its own argument, in code without a source";
-  if (defect.kind == report::OutcomeKind::index_out_of_bounds && oddity.arrays > 1)
+  if (defect.kind == report::OutcomeKind::index_out_of_bounds && traits.arrays > 1)
     return "arrays whose lengths do not match, in code without a source";
   const bool is_of_range = thrown.ends_with("IndexOutOfBoundsException") ||
                            thrown == "java/lang/NegativeArraySizeException";
-  if (is_of_range && (oddity.has_slice || oddity.has_index_lambda))
+  if (is_of_range && (traits.has_slice || traits.has_index_lambda))
     return "an index or length from an earlier call or a function, in code without a source";
   if (defect.kind == report::OutcomeKind::assertion_failure && m.flags.is_public() && m.code &&
       is_precondition(c, *m.code, defect.where.line))
     return "an assertion that opens a public method, in code without a source";
-  if (oddity.has_nonpositive_setting)
+  if (traits.has_nonpositive_setting)
     return "an object built with a number that is not positive, in code without a source";
   return {};
 }

@@ -19,6 +19,7 @@
 #include "hunter.hpp"
 #include "interim.hpp"
 #include "laws.hpp"
+#include "passes.hpp"
 #include "states.hpp"
 #include "walks.hpp"
 
@@ -72,6 +73,16 @@ Hunter::Ends ends_of(const task::Budget& budget, Clock::time_point begin) {
   const Budget patience = budget.until(end);
   if (end) *end -= std::min<Clock::duration>(kForReplays, (*end - begin) / 10);
   return {end, patience};
+}
+
+task::Pass pass_of(Input input) {
+  switch (input) {
+    case Input::concrete: return pass::kConcreteDrivers;
+    case Input::prefixed: return pass::kPrefixedDrivers;
+    case Input::built: return pass::kSymbolicDrivers;
+    case Input::symbolic: break;
+  }
+  return pass::kSymbolicInputs;
 }
 
 class Scan {
@@ -130,7 +141,8 @@ class Scan {
 
   void add_states(const programs::Project& project, const Group& group) {
     if (!settings_.methods.empty() || settings_.passes == Passes::concrete ||
-        wants_only_laws(settings_) || group.classes || !project.wanted().unknown.empty())
+        wants_only_laws(settings_) || group.classes || !project.wanted().unknown.empty() ||
+        !pass::kStates.runs())
       return;
     LinkedClasses linked = search_states(project, group, collection_, hunter_.last_attempt());
     std::ranges::move(linked.covered, std::back_inserter(found_.states));
@@ -256,6 +268,9 @@ class Scan {
       if ((m.law != nullptr) == (subjects == Subjects::laws) && is_taken(m) && !postponed(m) &&
           !is_too_short(m, group))
         taken.push_back(&m);
+    if (!taken.empty() &&
+        (!pass_of(round().input).runs() || (subjects == Subjects::laws && !pass::kLaws.runs())))
+      return;
     if (!is_concrete()) std::ranges::stable_sort(taken, std::greater(), &Method::unreached);
     slice_ = slice_for(taken.size());
     task::Reporter reporter(settings_.on_progress, taken.size());
@@ -302,6 +317,9 @@ class Scan {
               .law = m->law != nullptr ? std::optional(m->law->law) : std::nullopt}});
       if (search.walks) searches.push_back(std::move(search));
     }
+    if (!searches.empty() &&
+        (!pass::kWalks.runs() || (subjects == Subjects::laws && !pass::kLaws.runs())))
+      return;
     std::vector<Found> results(searches.size());
     scheduler_.round(task::all_tasks(searches.size()), [&](const task::Turn& turn) {
       Search& search = searches[turn.task];
@@ -446,7 +464,7 @@ class Scan {
     for (report::Defect& d : reached.attempted.unconfirmed)
       collection_.add_unconfirmed(std::move(d));
     for (Failed& failed : reached.failures) {
-      if (auto at = failed.oddity ? std::nullopt : collection_.suspect(failed.defect))
+      if (auto at = failed.traits ? std::nullopt : collection_.suspect(failed.defect))
         m.suspects.push_back(*std::move(at));
       add_failure(std::move(failed), m.entry);
     }

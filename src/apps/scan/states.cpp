@@ -21,7 +21,7 @@ void add_evidence(closure::Evidence found, const MethodEntries& entries, LinkedC
     row.open = "calls fail";
     if (!failure.passes_nodes && entries.contains(failure.method))
       to.failures.emplace_back(entries.at(failure.method),
-                               Failed{*std::move(failure.confirmed), drivers::Oddity{}});
+                               Failed{*std::move(failure.confirmed), drivers::InputTraits{}});
   }
   to.covered.push_back(std::move(row));
 }

@@ -17,7 +17,7 @@ bool may_end(const jvm::Walk& walk) {
 
 Failed failure_of(const jvm::Walk& walk, const ConcreteContext& context,
                   const check::Attempt& attempt) {
-  Failed failed{.oddity = drivers::Oddity{}, .subject = walk.failure->subject};
+  Failed failed{.traits = drivers::InputTraits{}, .subject = walk.failure->subject};
   report::Defect& d = failed.defect;
   if (walk.failure->exception == drivers::kBrokenLaw) {
     d.label = report::Label::broken_law;

@@ -56,7 +56,7 @@ std::vector<std::vector<const ScanFinding*>> listed_groups(const ScanFindings& f
   for (const ScanFinding& one : f.findings)
     if (!one.is_known && style.shown.contains(*one.defect.label)) listed.push_back(&one);
   std::ranges::stable_sort(listed, {}, [](const ScanFinding* one) {
-    return std::tuple(*one->defect.label, one->needs_particular_values, one->oddity);
+    return std::tuple(*one->defect.label, one->needs_particular_values, one->input_rank);
   });
   std::vector<std::vector<const ScanFinding*>> groups;
   std::map<std::string, std::size_t> numbers;

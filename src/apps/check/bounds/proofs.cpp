@@ -11,6 +11,7 @@
 #include <heapsum/prover/targets.hpp>
 
 #include "obligations.hpp"
+#include "passes.hpp"
 
 namespace heapsum::check {
 
@@ -108,7 +109,8 @@ const Proofs::Found& Proofs::of(std::size_t at, const task::Rung& rung, Effort e
   const auto searched = targets_.of(at).code(rung.deadline);
   if (!searched || !searched.value()->clauses.empty() ||
       has_unknown_of_jdk(*searched.value(), targets_.list().project->wanted()) ||
-      rung.how.mode.policy == semantics::PolicyName::concrete)
+      rung.how.mode.policy == semantics::PolicyName::concrete ||
+      !(effort == Effort::brief ? pass::kBriefProver : pass::kFullProver).runs())
     return kept;
   if (const auto gap = lasting_gap(*searched.value())) {
     kept.evidence = evidence_by_models({{gap}}, ProofLimit::none);

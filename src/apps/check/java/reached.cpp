@@ -8,6 +8,8 @@
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/verdict/findings.hpp>
 
+#include "passes.hpp"
+
 namespace heapsum::check {
 
 programs::Entry entry_at(const Supply& supply, std::size_t method) {
@@ -92,7 +94,7 @@ void add_reached(const Supply& supply, const Settings& settings,
     }
     return all;
   };
-  if (!settings.calls && !suspects().empty()) {
+  if (!settings.calls && !suspects().empty() && pass::kScanOfSuspects.runs()) {
     settings.callers->sample({});
     settings.callers->search(suspects());
     suspects();

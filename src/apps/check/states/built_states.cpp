@@ -13,6 +13,8 @@
 #include "java/origins.hpp"
 #include "java/reached.hpp"
 
+#include "passes.hpp"
+
 namespace heapsum::check {
 
 namespace {
@@ -187,7 +189,8 @@ double seconds_before_states(const Settings& settings) {
 
 void add_built_states(const Supply& supply, const Settings& settings, task::Deadline end,
                       jvm::Machine* java, std::vector<CheckedMethod>& checked) {
-  if (std::ranges::none_of(checked, has_open_label) || (settings.calls && !settings.accepted.calls))
+  if (std::ranges::none_of(checked, has_open_label) ||
+      (settings.calls && !settings.accepted.calls) || !pass::kStates.runs())
     return;
   BuiltStates analysis(supply, settings, end, java);
   const StateLimits& limits = settings.accepted.calls ? kAcceptedStates : kBriefStates;

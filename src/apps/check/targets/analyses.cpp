@@ -7,6 +7,7 @@
 #include <heapsum/task/bookmark.hpp>
 
 #include "bounds/any_length.hpp"
+#include "passes.hpp"
 
 namespace heapsum::check {
 
@@ -46,7 +47,7 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
   // No proof makes up for missing inputs, so it could only shorten the list of reasons.
   if (open.gaps.contains(missing_input)) effort = Effort::brief;
   if (!searched.has_unexplored && open.gaps.contains(arrays) &&
-      open.gaps.size() == 1 + open.gaps.count(limit)) {
+      open.gaps.size() == 1 + open.gaps.count(limit) && pass::kFreeLengths.runs()) {
     task::Task rest = task;
     rest.settings.budget.spend(searched.work - task::kWorkOfSetup);
     const Work more = kForAnyLength / (effort == Effort::brief ? kPartForBriefInduction : 1);
@@ -56,6 +57,7 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
     table.add(evidence_of(found.shown, lengths));
     if (table.open().is_proved) return;
   }
+  if (!pass::kInduction.runs()) return;
   // Induction does not depend on the bounds, so it is tried once.
   if (!searched.shown) searched.shown = beyond_bounds(task, *beyond.rounds, effort);
   table.add(evidence_of(*searched.shown, induction, searched.overflows));

@@ -26,10 +26,11 @@ double number_in(const jvm::Draw& draw, const std::string& descriptor) {
   return largest;
 }
 
-void add_oddity(const Script& script, const Block& block, const jvm::Draws& draws, Oddity& all) {
+void add_traits(const Script& script, const Block& block, const jvm::Draws& draws,
+                InputTraits& all) {
   constexpr double kHuge = 1e18;
   for (const Statement& s : block) {
-    if (s.kind == Statement::Kind::choice) add_oddity(script, chosen_option(s, draws), draws, all);
+    if (s.kind == Statement::Kind::choice) add_traits(script, chosen_option(s, draws), draws, all);
     for (const Operation& o : s.value.code) {
       if (o.kind == Operation::Kind::new_array) ++all.arrays;
       all.has_lambda_result |=
@@ -55,11 +56,11 @@ bool takes_slice(const std::vector<classfile::FieldType>& parameters) {
   });
 }
 
-void add_setup_oddity(const Script& script, const Block& block, const jvm::Draws& draws,
-                      Oddity& all) {
+void add_setup_traits(const Script& script, const Block& block, const jvm::Draws& draws,
+                      InputTraits& all) {
   for (const Statement& s : block) {
     if (s.kind == Statement::Kind::choice)
-      add_setup_oddity(script, chosen_option(s, draws), draws, all);
+      add_setup_traits(script, chosen_option(s, draws), draws, all);
     if (s.value.code.empty()) continue;
     const Operation& call = s.value.code.back();
     if (!classfile::is_call(call.opcode) || classfile::is_of_the_runtime(call.member.owner))
@@ -83,11 +84,11 @@ void add_setup_oddity(const Script& script, const Block& block, const jvm::Draws
 
 }  // namespace
 
-Oddity Driver::oddity(const jvm::Draws& draws) const {
-  Oddity all;
-  add_oddity(*script, script->setup, draws, all);
-  add_setup_oddity(*script, script->setup, draws, all);
-  add_oddity(*script, script->last, draws, all);
+InputTraits Driver::traits(const jvm::Draws& draws) const {
+  InputTraits all;
+  add_traits(*script, script->setup, draws, all);
+  add_setup_traits(*script, script->setup, draws, all);
+  add_traits(*script, script->last, draws, all);
   return all;
 }
 
