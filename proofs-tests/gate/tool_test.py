@@ -134,6 +134,7 @@ test -s "$2" -o -d "$2" -o "$1" = scan || exit 2
 for start in $(seq "${JVMS:-0}"); do "$(dirname "$0")/java"; done
 while [ "$1" != --max-work ]; do shift; done
 if [ "$2" -ge NEEDED ]; then verdict=safe code=0; else verdict=inconclusive code=5; fi
+if [ "$HEAPSUM_WITHOUT" = check:proof ]; then verdict=inconclusive code=5; else echo "the pass check:proof runs" >&2; fi
 echo '{"defects": [], "methods": [{"entry": "A.m", "verdict": "'$verdict'"}],
        "findings": [{"entry": "A.m", "kind": "null", "label": "bug", "where": {"line": 3}}]}' > answer.json
 exit $code
@@ -198,6 +199,15 @@ class Command(unittest.TestCase):
             self.gate(1, 0, *rows)
         with patch.dict(os.environ, JVMS="20"):
             self.assertIn("the cost has tripled", self.gate(1, 1, *rows))
+
+    def test_a_pass_is_measured_on_the_rows_that_run_it(self):
+        (self.root / "src/apps/check").mkdir(parents=True)
+        (self.root / "src/apps/check/passes.hpp").write_text('task::Pass kA{"check:proof"}; task::Pass kB{"check:idle"};')
+        said = self.gate(1, 0, "--without", "check:proof", "check:idle")
+        self.assertIn(f"without check:proof: {ROW}\n  exit code 0, now 5\n  lost: A.m safe\n", said)
+        self.assertIn("check:proof runs on 1 of 1 rows, and 1 need it", said)
+        self.assertIn("check:idle runs on 0 of 1 rows, and 0 need it; without it they cost 1.000 times", said)
+        self.assertIn("invalid choice", self.gate(1, 2, "--without", "check:other"))
 
     def test_a_seeded_fault_is_caught_only_by_a_test_that_asserts_its_effect(self):
         (self.root / "A.java").write_text("public class A {\n  static int one() { return 1; }\n"
