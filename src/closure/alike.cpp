@@ -76,13 +76,16 @@ class Contents {
     return match(a, b) ? of_objects(a, b) : kOtherResult;
   }
 
-  /// A message and a stack trace are not compared.
+  /// A message, a cause and a stack trace are not compared.
   Difference of_exceptions(Location was, Location now) {
     if (!has_fields(was) || !has_fields(now)) return {};
     if (are_of_changed_class(world_, run_, was, now)) return kChangedClass;
     return of_fields(heap_[was], heap_[now], [&](ClassId of, FieldSlot slot) {
-      const std::string owner = lower::origin_of(world_.program(), world_.names(), of, slot).owner;
-      return !owner.empty() && !classfile::is_of_the_runtime(owner) && !owner.starts_with('#');
+      const lower::FieldOrigin field = lower::origin_of(world_.program(), world_.names(), of, slot);
+      if (field.owner.empty()) return world_.name_of(of, slot) == "suppressed";
+      // The fields of a NullPointerException only cache its message.
+      return !field.owner.starts_with('#') && field.owner != classfile::kThrowable &&
+             field.owner != "java/lang/NullPointerException";
     });
   }
 
@@ -139,13 +142,19 @@ class Contents {
                        static_cast<std::size_t>(n->value()) + 1);
   }
 
+  /// A field may hide one of a superclass.
+  std::string qualified_name(ClassId of, FieldSlot slot) {
+    return without_twins(lower::origin_of(world_.program(), world_.names(), of, slot).owner) + "." +
+           world_.name_of(of, slot);
+  }
+
   Difference of_fields(const semantics::Object& was, const semantics::Object& now,
                        const std::function<bool(ClassId, FieldSlot)>& counts) {
     const auto by_name = [&](const semantics::Object& object) {
       std::multimap<std::string, const Value*> all;
       for (std::size_t f = 0; f < object.fields.size(); ++f)
         if (counts(object.of, FieldSlot(f)) && !is_blank(object.fields[f]))
-          all.emplace(world_.name_of(object.of, FieldSlot(f)), &object.fields[f]);
+          all.emplace(qualified_name(object.of, FieldSlot(f)), &object.fields[f]);
       return all;
     };
     const auto a = by_name(was), b = by_name(now);
@@ -242,7 +251,13 @@ Difference differ_as_values(World& world, const Run& run, const Value& was, cons
                ? kOtherResult
                : differ_as_numbers(world, run, number_in(a), number_in(b));
   if (std::max(run.element_at(a), run.element_at(b)) < run.elements.size()) return kOtherResult;
-  return differ_as_texts(world, run, pieces_of(world, run, was), pieces_of(world, run, now));
+  Difference found =
+      differ_as_texts(world, run, pieces_of(world, run, was), pieces_of(world, run, now));
+  if (found || !of.is_builder) return found;
+  // A caller can go on with a joiner, and then sees its delimiter and where its suffix begins.
+  const Pieces more{{Reference(), "more"}};
+  return differ_as_texts(world, run, with_piece(world, run, a, more),
+                         with_piece(world, run, b, more));
 }
 
 Difference differ_at_end(World& world, const Constants& constants, Run& run, const Held& held) {

@@ -37,7 +37,7 @@ void Search::note_covered(const std::set<const Member*>& called, std::uint32_t n
   if (&called == &called_plainly_) {
     if (nodes < kNodes) now.bounded.clear();
     now.bounds.erase("two instances");
-    now.bounds.erase("new, modifiable arguments of up to two elements");
+    now.bounds.erase(bound_of_containers());
     now.bounds.insert("one instance");
   }
   std::set<std::string> open;

@@ -151,9 +151,11 @@ void Search::make(const Move& move) {
   for (const From operand : move.operands)
     if (operand.kind == From::Kind::made) {
       const drivers::Callable& maker = surface_.makers()[operand.index];
-      has_comparator_ |= class_in(maker.result) == kComparator;
+      if (class_in(maker.result) == kComparator)
+        orders_.insert(maker.name.name == "naturalOrder" ? "the natural" : "the reverse");
       if (maker.is_container())
-        found_.bounds.insert("new, modifiable arguments of up to two elements");
+        containers_.insert(maker.name.owner.empty() ? "array"
+                                                    : drivers::short_name(maker.name.owner));
     }
   for (Run& run : paths_of(move))
     if (reason_to_stop().empty()) go_on(run, move);

@@ -107,6 +107,8 @@ OpaqueSteps::Meaning OpaqueSteps::meaning_on_object(const syntax::Method& m,
   if (is("hashCode", 1)) return Meaning::hash;
   if (owner.name == "java/lang/Integer" && is("intValue", 1)) return Meaning::unbox;
   if (owner.is_builder && (is("append", 2) || is("add", 2))) return Meaning::append;
+  if (owner.name == "java/lang/Thread" && is("interrupt", 1)) return Meaning::interrupt;
+  if (owner.name == classfile::kThrowable && is("printStackTrace", 1)) return Meaning::stack_trace;
   if (owner.name != "java/io/PrintStream" || m.role == syntax::Method::Role::constructor)
     return Meaning::other;
   if (is("print", 2)) return Meaning::print;
@@ -125,6 +127,11 @@ bool OpaqueSteps::call(Run& run, ExprId at, std::span<const Value> earlier, cons
   operands_.push_back(last);
   const auto operands = std::span(operands_).subspan(callee->first);
   const syntax::Method& m = world_.program()[e.target];
+  // No state has that flag, and the first write to it would pass for the initialization of a constant.
+  if (callee->meaning == Meaning::interrupt) {
+    run.give_up(Rule::held_objects_are_state, "sets the interrupt flag of the thread");
+    return true;
+  }
   if (on_chance(run, m, callee->meaning, operands) ||
       on_table(run, callee->meaning, location_of(last)) ||
       on_stream(run, m, callee->meaning, operands) || on_text(run, m, callee->meaning, operands) ||

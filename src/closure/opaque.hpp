@@ -47,6 +47,8 @@ class OpaqueSteps {
     append,
     format,
     join,
+    interrupt,
+    stack_trace,
     print,
     print_line,
     print_format,

@@ -213,12 +213,19 @@ std::vector<Obstacle> Search::obstacles_of_throws() const {
   return all;
 }
 
+std::string Search::bound_of_containers() const {
+  return fmt::format("new, modifiable arguments of up to two elements ({})",
+                     fmt::join(containers_, ", "));
+}
+
 void Search::add_grounds(Evidence& to) const {
   to.helpers = surface_.helpers();
   if (paths_.has_cut_lengths())
     to.bounds.insert(fmt::format("chosen array lengths up to {}{}", kChosenLength,
                                  paths_.has_raised_lengths() ? " or the least possible" : ""));
-  if (has_comparator_) to.bounds.insert("the reverse order as comparator");
+  if (!orders_.empty())
+    to.bounds.insert(fmt::format("{} order as comparator", fmt::join(orders_, " or ")));
+  if (!containers_.empty()) to.bounds.insert(bound_of_containers());
   if (!surface_.encapsulated().empty())
     to.trusted.insert(
         {"encapsulated", "callers write no field, read only public ones and construct no node: " +

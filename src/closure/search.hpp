@@ -39,6 +39,7 @@ class Search {
   bool drain();
   [[nodiscard]] Evidence so_far();
   void add_grounds(Evidence& to) const;
+  [[nodiscard]] std::string bound_of_containers() const;
   [[nodiscard]] bool has_unreached_lines() const;
   [[nodiscard]] bool needs_careless_states() const;
   [[nodiscard]] bool has_obstacle() const;
@@ -130,7 +131,8 @@ class Search {
   bool has_lost_state_ = false, has_lost_plain_state_ = false;
   std::map<const Member*, std::pair<std::size_t, std::size_t>>
       differing_{};  // the number of states in which it may differ, and the last of them
-  bool must_restart_ = false, has_comparator_ = false;
+  std::set<std::string> orders_{}, containers_{};  // that were made as arguments
+  bool must_restart_ = false;
   bool has_nulls_ = false, has_iterators_ = false;  // the careful caller has left something out
   bool has_left_null_ = false;                      // a call with null waits for a later turn
   std::string_view stop_{};

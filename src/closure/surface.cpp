@@ -111,12 +111,20 @@ void Surface::add_makers(Member& m) {
     const auto all = drivers::makers_of(api_, *m.owner, *m.method, n - first);
     if (!all.empty() && !is_built_inside(class_in(type)) &&
         std::ranges::none_of(all.back().operands, is_own))
-      for (const drivers::Callable& maker : all) add_maker(m, n, maker);
+      for (const drivers::Callable& maker : all) {
+        add_maker(m, n, maker);
+        if (const auto other = is_pair() ? with_other_class(maker) : std::nullopt)
+          add_maker(m, n, *other);
+      }
+    if (!is_trusting() || class_in(type) != kComparator) continue;
     // The natural order of elements is any order. So is its reverse, with which code that mixes the two goes wrong.
-    if (is_trusting() && class_in(type) == kComparator)
-      add_maker(
-          m, n,
-          {{"java/util/Collections", "reverseOrder", "()" + type}, Opcode::invokestatic, {}, type});
+    add_maker(
+        m, n,
+        {{"java/util/Collections", "reverseOrder", "()" + type}, Opcode::invokestatic, {}, type});
+    // A version may also mix up this comparator with one that it has stored.
+    if (is_pair() && m.callable.has_receiver())
+      add_maker(m, n,
+                {{class_in(type), "naturalOrder", "()" + type}, Opcode::invokestatic, {}, type});
   }
 }
 

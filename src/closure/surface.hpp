@@ -152,6 +152,8 @@ class Surface {
   std::unique_ptr<analysis::CallGraph> calls_{};
   std::vector<Member> members_{};
   std::vector<Obstacle> obstacles_{};
+  mutable std::map<std::pair<std::string, std::string>, bool>
+      alike_{};  // the answers of behave_alike
   bool has_static_state_ = false;
 };
 

@@ -35,6 +35,10 @@ bool give_up_on_order(Run& run) {
 bool OpaqueSteps::on_stream(Run& run, const syntax::Method& m, Meaning meaning,
                             std::span<const Value> operands) {
   const Location on = location_of(operands[0]);
+  // The class of an exception stands for its trace. The model then runs as usual.
+  if (meaning == Meaning::stack_trace && on.is_object() && world_.surface().is_pair())
+    run.pair.printed.at(run.pair.is_in_new_version ? 1 : 0)
+        .push_back({Location::null(), characters_of(without_twins(class_of(run, on).name))});
   if (meaning < Meaning::print || !on.is_object() || run.is_opaque(on) ||
       !class_of(run, on).is_jdks)
     return false;

@@ -9,6 +9,7 @@
 #include <heapsum/drivers/sequence_driver.hpp>
 #include <heapsum/lower/origin.hpp>
 
+#include "same_code.hpp"
 #include "surface.hpp"
 
 namespace heapsum::closure {
@@ -51,18 +52,17 @@ const Member* Surface::twin_of(const Member& m, const std::string& receiver) con
 }
 
 bool Surface::behave_alike(const std::string& was, const std::string& now) const {
-  std::array<std::set<std::string>, 2> types;
-  for (std::size_t side = 0; side < types.size(); ++side)
-    for (const Klass* k : api_.hierarchy().above_of(side == 0 ? was : now)) {
-      const std::string name = *types.at(side).insert(without_twins(k->name)).first;
-      const auto has_changed = [&](const classfile::Method& m) {
-        return !m.flags.is_static() && m.name != "<init>" && !request_.other->is_unchanged(name, m);
-      };
-      if (!is_of_the_runtime(name) &&
-          (k->file == nullptr || std::ranges::any_of(k->file->methods, has_changed)))
-        return false;
-    }
-  return types[0] == types[1];
+  const auto supertypes = [&](const std::string& name) {
+    std::set<std::string> all;
+    for (const Klass* k : api_.hierarchy().above_of(name)) all.insert(without_twins(k->name));
+    return all;
+  };
+  const auto [at, is_new] = alike_.try_emplace({was, now});
+  if (is_new)
+    at->second = supertypes(was) == supertypes(now) &&
+                 runs_only_unchanged_code(api_.hierarchy(), was, *request_.other) &&
+                 runs_only_unchanged_code(api_.hierarchy(), now, *request_.other);
+  return at->second;
 }
 
 /// No row of a static method shows that the owner has another supertype, and so another method of that name.

@@ -20,6 +20,8 @@ using classfile::Opcode;
 
 namespace {
 
+constexpr std::string_view kArrayOfElements = "[Ljava/lang/Comparable;";
+
 std::string key_of(const Callable& c) {
   return fmt::format("{}.{}{} {};", c.name.owner, c.name.name, c.name.descriptor,
                      fmt::join(c.operands, ""));
@@ -132,7 +134,7 @@ class TracePlanner {
       }
       if (calls[n].callee.is_container())
         results_[n] = p_.wish_.is_test && calls[n].callee.opcode == Opcode::anewarray
-                          ? p_.named(described_type(calls[n].callee.result), *call)
+                          ? p_.named(array_type(calls[n].callee), *call)
                           : *call;
       else if (p_.wish_.is_test && n + 1 == calls.size())
         add_tested(*call, calls);
@@ -198,8 +200,18 @@ class TracePlanner {
     return test;
   }
 
+  [[nodiscard]] std::string element_class() const {
+    return elements_ == ElementClass::integer ? "java/lang/Integer" : "java/lang/String";
+  }
+
+  [[nodiscard]] ValueType array_type(const Callable& maker) const {
+    ValueType type = described_type(maker.result);
+    if (maker.result == kArrayOfElements) type.name = element_class();
+    return type;
+  }
+
   Expression array(const Callable& maker, const std::vector<Expression>& elements) {
-    return p_.array_of(described_type(maker.result), elements, elements.size());
+    return p_.array_of(array_type(maker), elements, elements.size());
   }
 
   Expression collection(const Callable& maker, const std::vector<Expression>& parts) {
@@ -218,8 +230,7 @@ class TracePlanner {
     if (one.kind == Operand::Kind::null)
       return Expression{"null", type.descriptor(), {{Operation::Kind::plain, Opcode::aconst_null}}};
     if (one.kind == Operand::Kind::result) return as(type, results_.at(one.call));
-    if (type.name == "java/lang/Comparable")
-      type.name = elements_ == ElementClass::integer ? "java/lang/Integer" : "java/lang/String";
+    if (type.name == "java/lang/Comparable") type.name = element_class();
     Planner::Value any = p_.value(type, {.depth = 1});
     if (any) give(*any, one.value);
     return any;
@@ -278,6 +289,16 @@ std::vector<Callable> makers_of(Api& api, const classfile::ClassFile& c, const c
     }
   }
   return all;
+}
+
+std::optional<Callable> with_other_class(Callable maker) {
+  if (maker.result == "[Ljava/lang/Object;")
+    maker.name.descriptor = maker.result = kArrayOfElements;
+  else if (maker.result == "Ljava/util/Collection;")
+    maker.name.owner = "java/util/LinkedHashSet";
+  else
+    return {};
+  return maker;
 }
 
 std::optional<Driver> menu_driver(Api& api, const std::string& owner,

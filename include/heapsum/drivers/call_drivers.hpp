@@ -32,6 +32,9 @@ struct Callable {
 /// An element of a type variable is a Comparable. There are none for other types.
 std::vector<Callable> makers_of(Api& api, const classfile::ClassFile& c, const classfile::Method& m,
                                 std::size_t parameter);
+/// Returns a maker of the same argument with a class that behaves differently, if its type has one: an array of elements for an
+/// array of objects, or a set for a collection.
+std::optional<Callable> with_other_class(Callable maker);
 
 /// Returns a driver without a script, for the symbolic machine only. It has a static method for each callable, which takes the
 /// operands and one more int. Its `main` mentions each of them, with the callable's index for that int.

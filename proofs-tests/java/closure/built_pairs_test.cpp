@@ -83,6 +83,31 @@ std::string own_iterator(const std::string& test) {
          "at(i++); } }; }";
 }
 
+std::string by_order(const std::string& order) {
+  return "private Comparator<T> own; public S(Comparator<T> own) { this.own = own; } public "
+         "boolean m(Comparator<T> other) { "
+         "return count() > 1 && " +
+         order + ".compare(at(0), at(1)) < 0; }";
+}
+
+/// The result has a class that is the same in both versions, and uses a helper.
+std::string reading(const std::string& value, const std::string& scaled,
+                    const std::string& constant = "") {
+  return fmt::format(
+      "public IntSupplier m() {{ return new View(); }} }} "
+      "class View implements IntSupplier {{ public int getAsInt() {{ return {}; }} }} "
+      "class Scale {{ {} int of(int n) {{ return {}; }}",
+      value, constant, scaled);
+}
+
+std::string throwing_base(int base) {
+  return fmt::format(
+      "private static int base; public static class E extends RuntimeException {{ private E() {{ "
+      "}} "
+      "public int code() {{ return base; }} }} public void m() {{ base = {}; throw new E(); }}",
+      base);
+}
+
 const std::string kCopy =
     each("public List<T> m() { List<T> r = new ArrayList<>();", "r.add(at(i));", "return r; }");
 const std::string kText = each(R"(public String m() { String s = "[";)",
@@ -129,6 +154,19 @@ const std::vector<Case> kPairs = {
     {"AddedOverride", "", "public boolean equals(Object o) { return true; }", 10, ".equals("},
     {"Excluded", "public int m() { return 1; }", "public int m() { return 2; }", 0, "threads, S.m", "--exclude m"},
     {"ExcludedWriter", "public void m() { }", "public void m() { all.clear(); }", 10, ".pop()", "--exclude m"},
+    {"ClassOfArray", "public T[] m(T[] a) { return Arrays.copyOf(a, 0); }", "public T[] m(T[] a) { return (T[]) new Object[0]; }", 5, "S.m(Object[]) may return another result"},
+    {"SetAsCollection", "public boolean m(Collection<T> c) { return count() > 0 && c.add(at(0)); }", "public boolean m(Collection<T> c) { if (count() > 0) c.add(at(0)); return count() > 0; }", 10, "LinkedHashSet"},
+    {"IgnoredComparator", by_order("other"), by_order("own"), 10, "naturalOrder"},
+    {"HelperOfResult", reading("new Scale().of(1)", "2 * n"), reading("new Scale().of(1)", "3 * n"), 10, "result: 2 → 3"},
+    {"ConstantOfResult", reading("Scale.STEP", "n", "static final Integer STEP = 2;"), reading("Scale.STEP", "n", "static final Integer STEP = 3;"), 10, "result: 2 → 3"},
+    {"UnchangedHelperOfResult", reading("new Scale().of(1)", "2 * n"), reading("new Scale().of(1)", "2 * n"), 0, kAlike},
+    {"StaticStateOfException", throwing_base(1), throwing_base(2), 5, "whose class has changed"},
+    {"FieldOfJdkException", R"(public void m() throws Exception { throw new java.text.ParseException("", count()); })", R"(public void m() throws Exception { throw new java.text.ParseException("", 0); })", 5, "other fields"},
+    {"Suppressed", "public void m() { Error e = new Error(); e.addSuppressed(new Error()); throw e; }", "public void m() { throw new Error(); }", 5, "other fields"},
+    {"StackTrace", "public void m() { new Error().printStackTrace(); }", "public void m() { }", 5, "may print differently"},
+    {"SameStackTrace", "public void m() { new Error().printStackTrace(); }", "public void m() { new Error().printStackTrace(); }", 0, kAlike},
+    {"DelimiterOfResult", R"(public StringJoiner m() { return new StringJoiner(",").add("n" + count()); })", R"(public StringJoiner m() { return new StringJoiner(";").add("n" + count()); })", 5, "S.m() may return another result"},
+    {"InterruptFlag", "public void m() { Thread.currentThread().interrupt(); }", "public void m() { }", 5, "sets the interrupt flag"},
     {"OtherOption", "", "", 1, "exclude each other", "--ignore-field size"},
 };
 // clang-format on
@@ -148,6 +186,19 @@ TEST_F(BuiltPairs, WalksKeepTheRulesForIteratorsAndNull) {
                      "--max-work 1000000")
                 .exit_code,
             10);
+}
+
+TEST_F(BuiltPairs, AHiddenFieldOfAResultIsNotTakenForTheOneThatHidesIt) {
+  write("public IntSupplier m() { return new Sub(1, 0); }",
+        "public IntSupplier m() { return new Sub(0, 1); }");
+  for (const std::string version : {"old", "new"})
+    folder_.write(version + "/Sub.java", R"(class Base { int n; }
+class Sub extends Base implements java.util.function.IntSupplier {
+  int n;
+  Sub(int own, int inherited) { n = own; super.n = inherited; }
+  public int getAsInt() { return n; }
+})");
+  EXPECT_TRUE(ends(compare(), 5, "S.m() may return another result"));
 }
 
 TEST_F(BuiltPairs, ASuperclassAndAHelperMayBeExtracted) {

@@ -221,7 +221,8 @@ std::string add_built_classes(const ChangedClasses& all, const std::vector<std::
   built.both = {fmt::format("{}:{}:{}", folder, was.class_path, now.class_path), was.home};
   built.is_unchanged = [&merged = all.merged](const std::string& of, const classfile::Method& m) {
     return !merged.changes.obstacles.contains(of) && !merged.one_sided.contains(of) &&
-           !merged.changes.methods.contains({of, std::string(m.name), std::string(m.descriptor)});
+           !merged.changes.methods.contains(
+               {of, std::string(m.name), closure::without_twins(std::string(m.descriptor))});
   };
   return {};
 }
