@@ -140,8 +140,10 @@ std::string add_build(const std::string& root, Layout& into) {
     }
   }
   if (into.class_roots.size() == before)
-    return fmt::format("{}: error: the project is not built: it has no {}\n  hint: {}\n", root,
-                       tool.classes, tool.compile);
+    return fmt::format(
+        "{}: error: the project is not built: it has no {}\n  hint: {}, or give the folder of the "
+        "sources, such as src/main/java\n",
+        root, tool.classes, tool.compile);
   return add_dependencies(modules, into);
 }
 

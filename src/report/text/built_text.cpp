@@ -44,7 +44,8 @@ void write_built_class(const std::vector<const MethodCheck*>& rows, std::ostream
     reasons.resize(kFewOfClass);
     reasons.push_back(fmt::format("{} more reasons; -v lists them", all - kFewOfClass));
   }
-  for (const std::string& reason : reasons) write_signed('-', reason, out);
+  for (const std::string& reason : reasons)
+    write_signed('-', worst->verdict == Verdict::violation ? "also open: " + reason : reason, out);
   if (is_open) write_next_steps(search, "heapsum scan", out);
 }
 
@@ -54,12 +55,12 @@ void write_built_class(const std::vector<const MethodCheck*>& rows, std::ostream
 void write_next_steps(const StateSearch& search, std::string_view instead, std::ostream& out) {
   if (search.is_out_of_scope)
     write_hanging(
-        fmt::format("hint: {} is outside the scope of --inputs built, so use {}. It looks into the "
-                    "caller's "
-                    "objects, a string's characters, or its environment, such as the clock",
-                    search.of, instead),
+        fmt::format(
+            "hint: {} is outside the scope of --inputs built, so use {}. It looks into the "
+            "caller's objects, a string's characters, or its environment, such as the clock",
+            search.of, instead),
         out);
-  else if (!search.to_exclude.empty())
+  if (!search.to_exclude.empty())
     fmt::print(out, "hint: to leave out the members that keep it open, add --exclude {}\n",
                fmt::join(search.to_exclude, " --exclude "));
 }
