@@ -164,6 +164,10 @@ Result<Checked, std::string> check_list(const programs::TargetList& list,
   const bool has_page = std::ranges::count(options.reports, options::ReportKind::html,
                                            &options::ReportWish::kind) > 0;
   programs::Targets on_page;
+  // A counterexample of a stale class would otherwise be read before its explanation.
+  if (list.project)
+    for (const programs::LeftOut& c : list.project->unreadable())
+      fmt::print(stderr, "heapsum: warning: the check does not cover {}: {}\n", c.entry, c.why);
   auto found = check::judged(list, how, assumptions_for(list, options, how), run.job,
                              has_page ? &on_page : nullptr);
   if (!found) return Failure{found.error()};

@@ -170,7 +170,7 @@ std::string report_text(const EquivFindings& f, const EquivStyle& style, Detail 
   for (const std::string& remark : remarks) write_sentence("", remark, out);
   write_trust(f, detail, out);
   if (has_classes && f.verdict != EquivVerdict::different)
-    write_unchecked(f.grounds, {"messages and causes", "logs"}, style.verbose, out);
+    write_unchecked(f.grounds, {"exception messages", "causes", "logs"}, style.verbose, out);
   if (f.suits_built_inputs)
     out << "\nhint: --inputs built compares only the objects that public calls build\n";
   fmt::print(out, "\n{}\n", ink.bold(in_ink(ink, f.verdict, word(f.verdict))));
