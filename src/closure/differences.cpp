@@ -180,6 +180,7 @@ void Search::add_pair_evidence(Evidence& to) const {
     to.entered.insert(fmt::format("{}.{}",
                                   lower::origin_of(program, world_.names(), program[id].owner).name,
                                   program[id].name));
+  to.uncompared = surface_.other_defaults();
   std::set<std::string> compared;
   for (const Member* m : operands_.called_twins())
     if (m != nullptr) compared.insert(m->receiver + m->signature());

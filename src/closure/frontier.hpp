@@ -40,6 +40,7 @@ struct Move {
   std::vector<From> operands{};
   Conduct conduct = Conduct::ordinary;  // of all calls up to this one
   bool throws = false, writes = true;
+  bool is_known_to_write = true;  // in a pair, the caller knows only what the old version does
   std::vector<From> kept{};
   bool breaks_protocol = false;  // of an iterator
   bool says_yes = false;         // it is the test of an iterator

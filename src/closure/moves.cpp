@@ -18,13 +18,6 @@ constexpr std::uint8_t kMostCarelessSteps = 8;
 /// From this rank on, calls with null wait until some code has not run without them.
 constexpr std::uint32_t kRankWithoutNull = 3;
 
-/// The heaps share each object until it is written.
-bool has_written(const Heap& before, const Heap& after) {
-  for (std::size_t n = 0; n < before.made_count(); ++n)
-    if (&before[Location::made(n)] != &after[Location::made(n)]) return true;
-  return &before[kStatics] != &after[kStatics];
-}
-
 bool passes_null(const Move& move) { return std::ranges::any_of(move.operands, &From::has_null); }
 
 bool is_on_handle(const Move& move) {
@@ -101,10 +94,11 @@ bool Search::is_due(const Member& m) {
 }
 
 /// Such a call only adds careless states. A call beside an iterator also runs in the state without it, which shows its failures.
+/// In a pair it cannot wait, because it may write in the new version alone.
 bool Search::may_wait(const Move& move) {
   const Member& m = *move.member;
   const Location handle = start_.held[kHandle];
-  if (handle.is_object() &&
+  if (handle.is_object() && !surface_.is_pair() &&
       surface_.is_iterator(world_.facts(start_.run.config.heap[handle].of).name) &&
       !is_on_handle(move) && m.returns_no_handle && callers::ends_iteration(m.callable.name.name)) {
     has_iterators_ = true;
@@ -235,6 +229,7 @@ void Search::go_on(Run& run, Move move) {
   }
   if (!move.throws) only_throwing_[move.member].clear();
   move.writes = has_written(start_.run.config.heap, run.config.heap);
+  move.is_known_to_write = surface_.is_pair() ? run.pair.has_old_written : move.writes;
   // No replay gets past a failed assertion, so the state after one must not stand for others.
   if (!run.config.kont.empty()) {
     if (move.writes && move.conduct != Conduct::careless)
@@ -435,7 +430,7 @@ void Search::follow_iterators(const Run& run, const Held& held, Location result,
       return from.kind == From::Kind::held && start_.held[from.index] == l;
     });
     if (n == kHandle) facts.iterator = use_after(move, l, result);
-    if (move.member == nullptr || is_operand || l == result || !move.writes) continue;
+    if (move.member == nullptr || is_operand || l == result || !move.is_known_to_write) continue;
     move.writes_in_query = true;
     if (callers::ends_iteration(move.member->callable.name.name)) {
       move.conduct = Conduct::careless;
@@ -449,7 +444,7 @@ callers::IteratorUse Search::use_after(const Move& move, Location handle, Locati
   if (handle != start_.held[kHandle]) return {};
   const callers::IteratorUse before = frontier_[move.state].facts.iterator;
   if (move.member == nullptr || !is_on_handle(move)) return before;
-  return before.after(move.member->protocol, {move.throws, move.writes, move.says_yes});
+  return before.after(move.member->protocol, {move.throws, move.is_known_to_write, move.says_yes});
 }
 
 }  // namespace heapsum::closure

@@ -243,6 +243,9 @@ bool OpaqueSteps::on_chance(Run& run, const syntax::Method& m, Meaning meaning,
     return finish_step(run, Reference(on));
   }
   if (!run.is_opaque(on)) return false;
+  // The caller sees how often its generator was used, and a state does not tell it from one of the class.
+  if (world_.surface().is_pair() && world_.surface().takes_generator())
+    return refuse(run, Rule::held_objects_are_state, "draws a number from", on);
   guard::Terms& terms = world_.terms();
   if (!m.result.resolved.is_number()) return finish_step(run, run.any_truth(terms));
   has_random_numbers_ = true;

@@ -3,6 +3,8 @@
 
 #include <fmt/ranges.h>
 
+#include "results.hpp"
+
 namespace heapsum::closure {
 
 namespace {
@@ -275,10 +277,12 @@ std::vector<Run> Operands::call(const Member& member, const std::vector<From>& o
       continue;
     }
     for (Run& end : paths_.of_call(std::move(run), item, values))
-      if (surface_.is_pair() && !end.obstacle)
+      if (surface_.is_pair() && !end.obstacle) {
+        end.pair.has_old_written = has_written(start.run.config.heap, end.config.heap);
         call_twin(std::move(end), *other, values, ends);
-      else
+      } else {
         ends.push_back(std::move(end));
+      }
   }
   return ends;
 }

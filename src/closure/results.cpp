@@ -41,6 +41,13 @@ bool leads_inside(World& world, const Constants& constants, const Run& run, cons
   });
 }
 
+/// The heaps share each object until it is written.
+bool has_written(const Heap& before, const Heap& after) {
+  for (std::size_t n = 0; n < before.made_count(); ++n)
+    if (&before[Location::made(n)] != &after[Location::made(n)]) return true;
+  return &before[kStatics] != &after[kStatics];
+}
+
 bool shows_only_values(World& world, const Run& run, Location object, Reach reach) {
   const Surface& surface = world.surface();
   const semantics::Object& handle = run.config.heap[object];

@@ -13,6 +13,8 @@ namespace heapsum::closure {
 bool leads_inside(World& world, const Constants& constants, const Run& run, const Held& held,
                   Location object, std::set<std::string>* others = nullptr);
 
+bool has_written(const Heap& before, const Heap& after);
+
 /// The structure may still write to an object that it reaches.
 enum class Reach : std::uint8_t { attached, detached };
 

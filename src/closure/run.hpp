@@ -54,6 +54,7 @@ struct Pairing {
 
   std::map<Location, Location> twins{};  // of the objects that the caller has
   bool is_in_new_version = false;
+  bool has_old_written = false;
   std::vector<Callback> callbacks{};
   std::size_t repeated = 0;                       // of the callbacks, by the new version
   std::array<std::vector<Printed>, 2> printed{};  // by the old and the new version

@@ -244,9 +244,11 @@ void Search::add_grounds(Evidence& to) const {
     to.trusted.insert(
         {"careful-iteration",
          "next follows a true hasNext, and previous a true hasPrevious, with no write between them "
-         "but the iterator's add, set or remove; remove follows either; and a write ends the use "
-         "of "
-         "other iterators, unless its method has the name of a query of the JDK, such as get"});
+         "but the iterator's add, set or remove, and with no call if the class is its own "
+         "iterator; "
+         "set and one remove follow either; and a write ends the use of other iterators, unless "
+         "its "
+         "method has the name of a query of the JDK, such as get"});
   if (const auto method = with_effects_in_assertion(surface_))
     to.trusted.insert({"assertions", fmt::format("assertions are enabled in {}, as with java -ea",
                                                  without_twins(*method))});

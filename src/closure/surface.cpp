@@ -95,7 +95,8 @@ Surface::Surface(callers::Api& api, const Request& request, const std::set<std::
   for (const std::string& name : inside_) note_inheritable(*api.find(name), observers);
   for (Member& m : members_) add_makers(m);
   describe_members();
-  if (is_pair()) note_lost_interfaces();
+  for (const std::string& name : held)
+    if (is_pair()) compare_interfaces(name);
   for (const std::string& name : request.invariants) add_invariant(name);
 }
 

@@ -78,6 +78,10 @@ class Surface {
   [[nodiscard]] bool has_changed(const std::string& of, std::string_view lowered) const;
   /// In a pair: objects of these classes with the same fields answer each call alike.
   [[nodiscard]] bool behave_alike(const std::string& was, const std::string& now) const;
+  /// A member has a parameter of type Random.
+  [[nodiscard]] bool takes_generator() const;
+  /// In a pair: the default methods of the JDK that the new version takes from another interface. They are not called.
+  [[nodiscard]] const std::set<std::string>& other_defaults() const { return other_defaults_; }
   /// Returns the member of the new version for a receiver of this class, which is empty if there is none; null if it has none.
   [[nodiscard]] const Member* twin_of(const Member& m, const std::string& receiver) const;
   /// With --inputs built: callers keep the protocol on objects of the class.
@@ -126,7 +130,7 @@ class Surface {
   [[nodiscard]] bool is_returned_as(const std::string& type) const;
   [[nodiscard]] bool is_reached_through(const std::string& name, const Member& m) const;
   [[nodiscard]] bool is_inherited_anew(const Member& m) const;
-  void note_lost_interfaces();
+  void compare_interfaces(const std::string& name);
   void add_method(Member m, Uses& to) const;
   void add_field(const Member& read, const classfile::Field& f, Uses& to) const;
   void mark_internal();
@@ -146,7 +150,7 @@ class Surface {
 
   callers::Api& api_;
   const Request& request_;
-  std::set<std::string> nodes_{}, encapsulated_{}, helpers_{}, iterators_{};
+  std::set<std::string> nodes_{}, encapsulated_{}, helpers_{}, iterators_{}, other_defaults_{};
   std::vector<drivers::Callable> makers_{};
   std::set<std::string> held_, inside_{};
   std::unique_ptr<analysis::CallGraph> calls_{};

@@ -78,14 +78,41 @@ bool Surface::is_inherited_anew(const Member& m) const {
          (is_reached_through(owner(), m) || is_reached_through(twin, m));
 }
 
-/// Callers lose the methods that such an interface has by default.
-void Surface::note_lost_interfaces() {
-  for (const Klass* k : api_.hierarchy().above_of(owner()))
-    if (is_of_the_runtime(k->name) && k->is_interface() && k->file != nullptr &&
-        !k->file->methods.empty() && !api_.hierarchy().is_below(twin_name(owner()), k->name))
+/// Callers lose the methods that an interface of the JDK has by default, or get those of another one.
+void Surface::compare_interfaces(const std::string& name) {
+  const std::string twin = twin_name(name);
+  if (is_twin(name) || api_.find(twin) == nullptr ||
+      !(is_owner(name) || is_nameable(*api_.find(name))))
+    return;
+  classfile::Hierarchy& classes = api_.hierarchy();
+  for (const Klass* k : classes.above_of(name)) {
+    if (!is_of_the_runtime(k->name) || !k->is_interface() || k->file == nullptr ||
+        k->file->methods.empty())
+      continue;
+    if (!classes.is_below(twin, k->name)) {
       obstacles_.push_back({Rule::every_writer_runs,
-                            "the interface " + drivers::short_name(k->name),
+                            fmt::format("the interface {} of {}", drivers::short_name(k->name),
+                                        drivers::short_name(name)),
                             "is only in the old version"});
+      continue;
+    }
+    for (const classfile::Method& m : k->file->methods) {
+      const auto was = behind_bridge(classes, name, m), now = behind_bridge(classes, twin, m);
+      if (!m.flags.is_static() && was && now && was->method != now->method &&
+          is_of_the_runtime(was->owner->name) && was->owner->is_interface() &&
+          is_of_the_runtime(now->owner->name) && now->owner->is_interface())
+        other_defaults_.insert(fmt::format("{}.{}", drivers::short_name(name), m.name));
+    }
+  }
+}
+
+bool Surface::takes_generator() const {
+  return std::ranges::any_of(members_, [&](const Member& m) {
+    return std::ranges::any_of(m.callable.operands, [&](const std::string& type) {
+      const std::string name = class_in(type);
+      return !name.empty() && api_.hierarchy().is_below(name, "java/util/Random");
+    });
+  });
 }
 
 bool Surface::has_changed(const std::string& of, std::string_view lowered) const {

@@ -40,12 +40,17 @@ def changes(usual: Answer, reduced: Answer) -> Iterator[str]:
     yield from (f"gained: {fact}" for fact in sorted(reduced.facts.keys() - usual.facts.keys()))
 
 
+def is_loss(usual: Answer, reduced: Answer) -> bool:
+    """Another exit code is no loss if a new fact explains it."""
+    return bool(usual.facts.keys() - reduced.facts.keys()) or (usual.end != reduced.end and usual.facts.keys() == reduced.facts.keys())
+
+
 def worth(name: str, usual: Mapping[Row, Answer], reduced: Mapping[Row, Answer]) -> Iterator[str]:
     """A row that is not in `reduced` has no use for the pass, so it keeps its answer."""
     losing = 0
     for row, answer in reduced.items():
         if found := list(changes(usual[row], answer)):
-            losing += any(not change.startswith("gained") for change in found)
+            losing += is_loss(usual[row], answer)
             yield "\n  ".join([f"without {name}: {row.line}", *found])
     costs = [(before.cost, after.cost) for row, before in usual.items()
              if before.cost and (after := reduced.get(row, before)).cost]

@@ -108,6 +108,11 @@ std::string throwing_base(int base) {
       base);
 }
 
+std::string view(const std::string& supertypes) {
+  return "public View m() { return new View(); } public static class View " + supertypes +
+         " { public Iterator<Object> iterator() { throw new UnsupportedOperationException(); } }";
+}
+
 const std::string kCopy =
     each("public List<T> m() { List<T> r = new ArrayList<>();", "r.add(at(i));", "return r; }");
 const std::string kText = each(R"(public String m() { String s = "[";)",
@@ -167,6 +172,9 @@ const std::vector<Case> kPairs = {
     {"SameStackTrace", "public void m() { new Error().printStackTrace(); }", "public void m() { new Error().printStackTrace(); }", 0, kAlike},
     {"DelimiterOfResult", R"(public StringJoiner m() { return new StringJoiner(",").add("n" + count()); })", R"(public StringJoiner m() { return new StringJoiner(";").add("n" + count()); })", 5, "S.m() may return another result"},
     {"InterruptFlag", "public void m() { Thread.currentThread().interrupt(); }", "public void m() { }", 5, "sets the interrupt flag"},
+    {"GeneratorOfCaller", "public void m(Random r) { r.nextInt(); }", "public void m(Random r) { }", 5, "draws a number from the caller's Random"},
+    {"LostInterfaceOfView", view("implements Iterable<Object>"), view(""), 5, "the interface Iterable of"},
+    {"QueryThatNowWrites", own_iterator("i < count()") + "public int n() { return count(); }", "private int reads; public int n() { reads = 1; return count(); } public Iterator<T> m() { reads = 0; return new Iterator<T>() { int i; public boolean hasNext() { return reads == 0 && i < count(); } public T next() { if (i >= count()) throw new NoSuchElementException(); return at(i++); } }; }", 10, ".n();"},
     {"OtherOption", "", "", 1, "exclude each other", "--ignore-field size"},
 };
 // clang-format on
@@ -220,6 +228,31 @@ TEST_F(BuiltPairs, ASuperclassAndAHelperMayBeExtracted) {
   EXPECT_TRUE(ends(with("1 + n / 2"), 10, "result: 3 → 4"));
 }
 
+TEST_F(BuiltPairs, ADefaultMethodThatAnotherInterfaceNowGivesIsListedAsNotChecked) {
+  const auto with = [&](const std::string& version, const std::string& type) {
+    folder_.write(version + "/S.java",
+                  "import java.util.*; public class S implements " + type + R"(<Object> {
+  private int n;
+  public int size() { return n; }
+  public void clear() { n = 1; }
+  public Iterator<Object> iterator() { return null; }
+  public boolean isEmpty() { return true; }
+  public boolean add(Object o) { return false; }
+  public boolean remove(Object o) { return false; }
+  public boolean contains(Object o) { return false; }
+  public boolean containsAll(Collection<?> c) { return false; }
+  public boolean addAll(Collection<?> c) { return false; }
+  public boolean removeAll(Collection<?> c) { return false; }
+  public boolean retainAll(Collection<?> c) { return false; }
+  public Object[] toArray() { return null; }
+  public <T> T[] toArray(T[] a) { return null; }
+})");
+  };
+  with("old", "Iterable");
+  with("new", "Collection");
+  EXPECT_TRUE(ends(compare("--second-opinion off -v"), 0, "S.spliterator"));
+}
+
 TEST_F(BuiltPairs, AnotherSupertypeMustOfferTheSame) {
   const auto with = [&](const std::string& was, const std::string& now) {
     const std::string rest =
@@ -231,7 +264,7 @@ class B { public static int unit() { return 2; } })";
     return compare();
   };
   EXPECT_TRUE(ends(with("implements Iterable<Object>", ""), 5,
-                   "the interface Iterable is only in the old"));
+                   "the interface Iterable of S is only in the old"));
   EXPECT_TRUE(ends(with("extends A", "extends B"), 5, "A.unit() may return another result"));
 }
 
