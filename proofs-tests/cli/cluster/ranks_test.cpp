@@ -173,6 +173,28 @@ TEST(Ranks, ARunThatNeedsItsPathsInOrderSaysThatOneRankWorks) {
   EXPECT_EQ(run.out, shell("heapsum " + command).out);
 }
 
+/// The manual's commands are sized for a cluster, so they run here on two ranks at k 3.
+TEST(Ranks, TheCommandsOfTheManualRun) {
+  const std::string page =
+      std::regex_replace(shell("cat docs/reference/limits.md").out, std::regex(R"(\\\n)"), "");
+  const InputFolder folder;
+  const std::string prepare = fmt::format(
+      "ln -s '{}' . && cp examples/lists/contains.javalite list.javalite", in_tree("examples"));
+  ASSERT_EQ(folder.run(prepare).exit_code, 0);
+  const std::string binary = " heapsum-mpi ";
+  int count = 0;
+  for (const std::string& line : lines_of(page)) {
+    if (!line.starts_with("mpirun ")) continue;
+    ++count;
+    const std::string command = std::regex_replace(line.substr(line.find(binary) + binary.size()),
+                                                   std::regex(R"(--k \d+)"), "--k 3");
+    const ToolRun run = folder.run(on_ranks(2, command));
+    EXPECT_TRUE(ends(run, 0, "rank 1:")) << line;
+  }
+  EXPECT_EQ(count, 2);
+  EXPECT_EQ(folder.run("test -s list-13.checkpoint && test -s list-13.json").exit_code, 0);
+}
+
 TEST(Ranks, TheSimulationDoesAllRecordedWorkOnce) {
   const ToolRun run =
       shell("cluster_simulation run examples/lists/contains.javalite --k 5 --mode lazy");

@@ -21,7 +21,8 @@ using nlohmann::json;
 using Words = std::vector<std::string>;
 
 const std::string kFirst = "d20668d8", kSecond = "52aa4308", kThird = "bea84b5e",
-                  kFourth = "eb4ef6c3", kFifth = "583b551d", kSixth = "2973d9c8";
+                  kFourth = "eb4ef6c3", kFifth = "583b551d", kSixth = "2973d9c8",
+                  kSeventh = "dcd17ed5";
 
 std::filesystem::path release(const std::string& commit = kFirst) {
   return root() / "proofs-tests/cli/compatibility" / commit;
@@ -127,8 +128,9 @@ void expect_resumed(const json& command, const std::string& commit) {
   const auto findings_of = [&](const ToolRun& ended) {
     EXPECT_EQ(ended.exit_code, command["exit_code"]) << ended.err;
     json all = json::parse(ended.out).flatten();
-    std::erase_if(all.get_ref<json::object_t&>(),
-                  [](const auto& entry) { return entry.first.ends_with("/seconds"); });
+    std::erase_if(all.get_ref<json::object_t&>(), [](const auto& entry) {
+      return entry.first.ends_with("seconds") || entry.first.ends_with("/peak_memory_bytes");
+    });
     return all;
   };
   const json fresh = findings_of(run(line + " --checkpoint $out/fresh"));
@@ -168,6 +170,7 @@ TEST(Compatibility, StoredCommandsGiveTheirExitCodesKeysAndColumns) {
   EXPECT_EQ(try_each(kFourth, "commands.json", Language::javalite), 5U);
   EXPECT_EQ(try_each(kFifth, "commands.json", Language::javalite), 5U);
   EXPECT_EQ(try_each(kSixth, "commands.json", Language::javalite), 7U);
+  EXPECT_EQ(try_each(kSeventh, "commands.json", Language::javalite), 8U);
 }
 
 TEST(Compatibility, StoredCommandsOnJavaDoToo) {
@@ -200,6 +203,25 @@ TEST(Compatibility, StoredSearchesOfStatesBaselinesAndTestsOfEquivKeepWorking) {
   EXPECT_EQ(try_each(kSixth, "commands.json", Language::java), 9U);
 }
 
+TEST(Compatibility, StoredReportsAndBaselinesOfBuiltInputsKeepWorking) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(try_each(kSeventh, "commands.json", Language::java), 11U);
+}
+
+TEST(Compatibility, StoredCertificatesAndNewOnesPassTheSameCheck) {
+  const ScratchFolder out;
+  const ToolRun written =
+      in_files(kSeventh, out,
+               "cp sort.smt2 $out/new.smt2; "
+               "heapsum diff sort.javalite --k 2 --accept unwind --certificate $out/new.smt2 && "
+               "! cmp -s sort.smt2 $out/new.smt2");
+  ASSERT_EQ(written.exit_code, 0) << written.out << written.err;
+  for (const std::string solver : {"z3 ", "cvc5 --incremental "})
+    for (const std::string file : {"sort.smt2", "$out/new.smt2"})
+      EXPECT_EQ(in_files(kSeventh, out, solver + file + " 2>&1 | sort -u").out, "unsat\n")
+          << solver << file;
+}
+
 TEST(Compatibility, StoredQueriesHaveTheSameAnswersOnAStoredSummaryAndANewOne) {
   const ScratchFolder out;
   for (const std::string summary : {"cat insert.smt2", "heapsum run splice.javalite --format smt2"})
@@ -210,6 +232,7 @@ TEST(Compatibility, StoredQueriesHaveTheSameAnswersOnAStoredSummaryAndANewOne) {
 
 TEST(Compatibility, StoredCheckpointsResumeWithTheFindingsOfAFreshRun) {
   EXPECT_EQ(try_each(kSecond, "checkpoints.json", Language::javalite), 2U);
+  EXPECT_EQ(try_each(kSeventh, "checkpoints.json", Language::javalite), 2U);
 }
 
 TEST(Compatibility, StoredCheckpointsOfJavaDoToo) {
@@ -217,14 +240,23 @@ TEST(Compatibility, StoredCheckpointsOfJavaDoToo) {
   EXPECT_EQ(try_each(kSecond, "checkpoints.json", Language::java), 2U);
 }
 
-TEST(Compatibility, EveryOptionIsStillAccepted) {
-  const Words lines = lines_of(stored("options.txt"));
-  EXPECT_EQ(lines.size(), 511U);
+TEST(Compatibility, StoredCheckpointsOfBuiltInputsAndEquivDoToo) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(try_each(kSeventh, "checkpoints.json", Language::java), 2U);
+}
+
+void expect_options_accepted(const std::string& commit, std::size_t count) {
+  const Words lines = lines_of(stored("options.txt", commit));
+  EXPECT_EQ(lines.size(), count);
   for (const std::string& line : lines) {
     const ToolRun run = heapsum(words_of(line));
     EXPECT_EQ(run.exit_code, 2) << line << "\n" << run.err;
   }
 }
+
+TEST(Compatibility, EveryOptionIsStillAccepted) { expect_options_accepted(kFirst, 511); }
+
+TEST(Compatibility, EveryLaterOptionIsToo) { expect_options_accepted(kSeventh, 330); }
 
 /// The default that the help of a command gives for each option, by its long name.
 std::map<std::string, std::string> defaults_of(const std::string& command) {
@@ -242,15 +274,20 @@ std::map<std::string, std::string> defaults_of(const std::string& command) {
   return all;
 }
 
-TEST(Compatibility, DefaultsStay) {
-  const Words lines = lines_of(stored("defaults.txt"));
-  EXPECT_EQ(lines.size(), 112U);
+void expect_defaults_kept(const std::string& commit, std::size_t count) {
+  const Words lines = lines_of(stored("defaults.txt", commit));
+  EXPECT_EQ(lines.size(), count);
   std::map<std::string, std::map<std::string, std::string>> by_command;
   for (const std::string& line : lines) {
     const Words words = words_of(line);
     if (!by_command.contains(words[0])) by_command[words[0]] = defaults_of(words[0]);
     EXPECT_EQ(by_command[words[0]][words[1]], words[2]) << line;
   }
+}
+
+TEST(Compatibility, DefaultsStay) {
+  expect_defaults_kept(kFirst, 112);
+  expect_defaults_kept(kSeventh, 85);
 }
 
 const std::map<std::string, Words> kReportsBySchema{
@@ -265,6 +302,21 @@ TEST(Compatibility, StoredReportsAreValidByTheSchemas) {
     for (const std::string& name : reports)
       EXPECT_EQ(JsonSchema(schema).complaint(json::parse(stored("reports/" + name + ".json"))), "")
           << name;
+}
+
+TEST(Compatibility, StoredReportsOfLaterCommandsAreValidToo) {
+  const std::map<std::string, Words> by_schema{
+      {"findings.schema.json", {"run", "run-any-depth"}},
+      {"check.schema.json",
+       {"check", "check-built", "check-built-bug", "check-built-excused", "check-excused"}},
+      {"comparison.schema.json", {"compare"}},
+      {"equiv.schema.json", {"equiv-java"}},
+      {"scan.schema.json", {"scan"}}};
+  for (const auto& [schema, reports] : by_schema)
+    for (const std::string& name : reports) {
+      const json report = json::parse(stored("reports/" + name + ".json", kSeventh));
+      EXPECT_EQ(JsonSchema(schema).complaint(report), "") << name;
+    }
 }
 
 TEST(Compatibility, SchemasAllowFurtherKeysAndOurTestsDoNot) {
