@@ -147,6 +147,8 @@ void expect_resumed(const json& command, const std::string& commit) {
   EXPECT_EQ(run("cmp $out/c.old " + file).exit_code, 0);
   const ToolRun second = run(resume);
   EXPECT_EQ(findings_of(second), fresh);
+  EXPECT_FALSE(says(second, "its units are done again")) << second.err;
+  if (line.starts_with("heapsum run ")) return;  // it prints its units only under MPI
   EXPECT_TRUE(says(second, "rank 0: 0 units")) << second.err;
 }
 
