@@ -87,7 +87,8 @@ int dispatch(const options::Command& command, cluster::Job* job) {
 /// Lets --max-work limit the input classes of the commands that report a doubt if some are left out. Nothing charges `whole`.
 void limit_lowering(options::Command& command, WorkAccount& whole) {
   const auto limit = [&](programs::Wanted& what, const task::Budget& budget) {
-    if (!budget.max_work) return;
+    // One method can afford all its classes.
+    if (!budget.max_work || !what.entry.empty()) return;
     whole.most = *budget.max_work;
     what.budget.account = &whole;
   };

@@ -152,12 +152,14 @@ bool lightens_invariants(const Start& start, const Wish& wish) {
 
 /// A library may store nearly all of its classes in one field of type Object, and each program that reads the field then takes
 /// seconds to lower. No search could try so many classes with little work, so it gets only a few of them, and a doubt.
+/// Classes with little code are cheap, however many they are.
 void limit_input_classes(World& world, const Wish& wish) {
   using enum InputClasses::Excess;
-  constexpr std::uint64_t kFew = 20, kUsual = 200, kWorkOfClass = 20'000;
+  constexpr std::uint64_t kFew = 20, kUsual = 200, kWorkOfClass = 20'000, kLittleCode = 60'000;
   if (world.budget.account == nullptr) return;
-  if (wish.has_few_input_classes) return world.inputs.limit(kFew, is_left_out);
-  world.inputs.limit(kUsual + world.budget.account->most / kWorkOfClass, ends_lowering);
+  if (wish.has_few_input_classes) return world.inputs.limit({kFew}, is_left_out);
+  world.inputs.limit({kUsual + world.budget.account->most / kWorkOfClass, kLittleCode},
+                     ends_lowering);
 }
 
 /// With the bodies that methods have, or with none. There is no result after the deadline, or with too many input classes.

@@ -56,14 +56,29 @@ TEST_F(ManyClasses, FieldsThatCallersFillShareOneWalkOfThePointsToGraph) {
   EXPECT_LT(facts.edges_walked(), 2 * of_first);
 }
 
+/// Returns a class whose field may hold objects of 250 classes, each with so many statements.
+std::string holder_of_classes(int statements) {
+  return "public class T { private Object held; public void put(Object o) { held = o; }"
+         " public boolean isEmpty() { return held == null; }" +
+         repeated("static class C{0} {{ int n; void m() {{" + repeated("n += {0};", statements) +
+                      "}} }} public void put{0}() {{ held = new C{0}(); }}",
+                  250) +
+         "}";
+}
+
 TEST_F(ManyClasses, ThatASmallMaxWorkLeavesOutOfTheInputRuleOutAPass) {
-  compiled(
-      "public class T { private Object held; public void put(Object o) { held = o; }"
-      " public boolean isEmpty() { return held == null; }" +
-      repeated("static class C{0} {{}} public void put{0}() {{ held = new C{0}(); }}", 250) + "}");
-  const std::string check = "heapsum check classes --entry T.isEmpty --max-work ";
+  compiled(holder_of_classes(50));
+  const std::string check = "heapsum check classes --include T.isEmpty --max-work ";
   EXPECT_TRUE(ends(folder_.run(check + "400000"), 5, "more classes than --max-work allows"));
   EXPECT_TRUE(ends(folder_.run(check + "2000000"), 0, "safe"));
+  EXPECT_TRUE(
+      ends(folder_.run("heapsum check classes --entry T.isEmpty --max-work 400000"), 0, "safe"));
+}
+
+TEST_F(ManyClasses, WithLittleCodeAreAllInTheInputWhateverTheWork) {
+  compiled(holder_of_classes(1));
+  EXPECT_TRUE(
+      ends(folder_.run("heapsum check classes --include T.isEmpty --max-work 400000"), 0, "safe"));
 }
 
 constexpr const char* kLink =

@@ -22,8 +22,14 @@ bool InputClasses::admit(const std::set<std::string>& names) {
     if (!classfile::is_of_the_runtime(name) && !name.starts_with('[') && !classes_.has(name) &&
         !admitted_.contains(name))
       more.insert(name);
-  if (admitted_.size() + more.size() <= most) {
+  std::uint64_t instructions = admitted_instructions_;
+  for (const std::string& name : more)
+    if (const classfile::ClassFile* file = hierarchy_.find(name).file)
+      for (const classfile::Method& m : file->methods)
+        instructions += m.code ? m.code->instructions.size() : 0;
+  if (admitted_.size() + more.size() <= most.classes || instructions <= most.instructions) {
     admitted_.merge(more);
+    admitted_instructions_ = instructions;
     return true;
   }
   has_ended_lowering_ = excess == Excess::ends_lowering;

@@ -26,7 +26,11 @@ class InputClasses : Part {
 
   /// What happens if the input needs more own classes than the most that it may have.
   enum class Excess : std::uint8_t { ends_lowering, is_left_out };
-  void limit(std::uint64_t most, Excess excess) { limit_ = {most, excess}; }
+  /// Either number may be exceeded, but not both.
+  struct Most {
+    std::uint64_t classes, instructions = 0;
+  };
+  void limit(Most most, Excess excess) { limit_ = {most, excess}; }
   [[nodiscard]] bool has_ended_lowering() const { return has_ended_lowering_; }
   /// Returns whether the input may have all these classes too. If it may not, there is a doubt.
   bool admit(const std::set<std::string>& names);
@@ -49,9 +53,10 @@ class InputClasses : Part {
   void add_captured();
 
   Parts parts_;
-  std::optional<std::pair<std::uint64_t, Excess>> limit_{};
+  std::optional<std::pair<Most, Excess>> limit_{};
   bool has_ended_lowering_ = false;
   std::set<std::string> admitted_{};  // own classes that only an input has brought in
+  std::uint64_t admitted_instructions_ = 0;
   const classfile::Method* entry_ = nullptr;
   assumptions::InputClasses of_entry_{};
   std::set<std::string> declared_{}, clients_{};
