@@ -2,6 +2,7 @@
 #include "callbacks.hpp"
 
 #include <algorithm>
+#include <unordered_set>
 
 #include <heapsum/analysis/jdk.hpp>
 
@@ -88,10 +89,12 @@ const std::vector<Callbacks::Callback>& Callbacks::of(const Function& function) 
   return found;
 }
 
-std::vector<const Callbacks::Callback*> Callbacks::of(const TracedObject& object) {
+std::vector<const Callbacks::Callback*> Callbacks::evident_of(const Passing& passing,
+                                                              const TracedObject& object) {
   std::vector<const Callback*> found;
   const auto add = [&](const auto& receiver) {
-    for (const Callback& one : of(receiver)) found.push_back(&one);
+    for (const Callback& one : of(receiver))
+      if (is_evident(passing, object, one)) found.push_back(&one);
   };
   if (object.function != nullptr)
     add(*object.function);
@@ -136,32 +139,39 @@ std::vector<Target> Callbacks::implementing(const classfile::MethodRef& ref) {
   return found;
 }
 
+Callbacks::Passing Callbacks::passing_of(const Point& at, std::size_t word) {
+  Passing passing{at.operand_types()[word].class_name};
+  if (!is_call(at.op())) return passing;
+  const classfile::MethodRef& ref = at.called();
+  if (word == 0 && (at.op() == Opcode::invokevirtual || at.op() == Opcode::invokeinterface)) {
+    passing.name = ref.name;
+    passing.descriptor = ref.descriptor;
+  }
+  passing.may_use_elements = !is_among(ref.name, "size isEmpty clear *terator hasNext next");
+  passing.may_write = word == 0 && !is_listed(ref.name, JdkMethod::reads);
+  return passing;
+}
+
 /// The JDK calls the methods of the type by which it knows an object. It only compares or prints an element.
-bool Callbacks::is_evident(const Point& at, std::size_t word, const TracedObject& object,
+bool Callbacks::is_evident(const Passing& passing, const TracedObject& object,
                            const Callback& callback) {
   Hierarchy& hierarchy = code_.hierarchy();
   const std::string type =
       object.function != nullptr ? object.function->type() : callback.target.receiver->name;
-  const std::string operand(at.operand_types()[word].class_name);
-  const bool is_virtual = at.op() == Opcode::invokevirtual || at.op() == Opcode::invokeinterface;
-  if (word == 0 && is_virtual && hierarchy.is_below(type, operand)) {
-    const classfile::MethodRef& ref = at.called();
-    if (callback.name == ref.name &&
-        (callback.descriptor.empty() || callback.descriptor == ref.descriptor))
+  const std::string operand(passing.type);
+  if (!passing.name.empty() && hierarchy.is_below(type, operand)) {
+    if (callback.name == passing.name &&
+        (callback.descriptor.empty() || callback.descriptor == passing.descriptor))
       return true;
-    const auto selected = hierarchy.method(type, ref.name, ref.descriptor);
+    const auto selected = hierarchy.method(type, passing.name, passing.descriptor);
     if (selected && (code_.is_own(selected->owner->name) || !selected->method->code)) return false;
   }
   const std::string as(object.as.empty() ? operand : object.as);
   const bool is_of_element = callback.hooks.meets({Hook::text, Hook::comparison});
   if (as == classfile::kObject || !hierarchy.is_below(type, as))
-    return is_of_element &&
-           !(is_call(at.op()) &&
-             is_among(at.called().name, "size isEmpty clear *terator hasNext next"));
+    return is_of_element && passing.may_use_elements;
   if (object.function != nullptr) return true;
-  const bool may_write =
-      word == 0 && is_call(at.op()) && !is_listed(at.called().name, JdkMethod::reads);
-  if (callback.hooks.meets({Hook::container, Hook::iteration}) && !may_write &&
+  if (callback.hooks.meets({Hook::container, Hook::iteration}) && !passing.may_write &&
       callback.name != "toArray" && is_listed(callback.name, JdkMethod::writes))
     return false;
   const bool is_value = !is_container(hierarchy, as);
@@ -177,14 +187,14 @@ const std::vector<Target>& Callbacks::evident(const Point& at) {
       at.op() == Opcode::invokeinterface && !implementing(at.called()).empty();
   const std::size_t words =
       hooks.empty() ? std::size_t{may_run_lambda ? 1U : 0U} : at.operand_types().size();
-  std::set<const Callback*> seen;
-  const auto add = [&](std::size_t word, const TracedObject& object, ObjectTrace& trace) {
-    for (const Callback* one : of(object)) {
+  std::unordered_set<const void*> seen;  // callbacks, and lists of them
+  const auto add = [&](const std::vector<const Callback*>& callbacks, ObjectTrace& trace) {
+    if (!seen.insert(&callbacks).second) return;
+    for (const Callback* one : callbacks) {
       const bool is_possible =
           one->hooks.meets(hooks) ||
-          (may_run_lambda && object.function != nullptr && one->name == at.called().name);
-      if (!is_possible || seen.contains(one) || !is_evident(at, word, object, *one)) continue;
-      seen.insert(one);
+          (may_run_lambda && one->target.function != nullptr && one->name == at.called().name);
+      if (!is_possible || !seen.insert(one).second) continue;
       found.emplace_back(one->target).edge = Edge::callback;
       // The JDK goes on with the iterator or the view that it gets.
       const bool is_returned = is_call(at.op()) && one->name == at.called().name;
@@ -194,10 +204,17 @@ const std::vector<Target>& Callbacks::evident(const Point& at) {
     }
   };
   for (std::size_t word = 0; word < words; ++word) {
+    if (is_inert(at.operand_types()[word])) continue;
+    const Passing passing = passing_of(at, word);
+    Evident& by_object = by_passing_[passing];
     ObjectTrace trace(code_);
-    if (!is_inert(at.operand_types()[word])) trace.add_operand(at, word);
+    trace.add_operand(at, word);
     for (std::size_t before = ~std::size_t{0}; std::exchange(before, found.size()) != found.size();)
-      for (const TracedObject& object : trace.run(kMostTraced)) add(word, object, trace);
+      for (const TracedObject& object : trace.run(kMostTraced)) {
+        const auto [callbacks, is_first] = by_object.try_emplace(object);
+        if (is_first) callbacks->second = evident_of(passing, object);
+        add(callbacks->second, trace);
+      }
   }
   return found;
 }

@@ -52,6 +52,17 @@ class Callbacks {
     std::string_view name, descriptor;
   };
 
+  /// All that decides which callbacks of an operand are evident. The many calls of a library have few of these.
+  struct Passing {
+    std::string_view type;
+    std::string_view name{}, descriptor{};  // of a virtual call on the operand
+    bool may_use_elements = true, may_write = false;
+    // NOLINTNEXTLINE(readability-implicit-bool-conversion): it is in the generated comparison
+    auto operator<=>(const Passing&) const = default;
+  };
+  using Evident = std::map<TracedObject, std::vector<const Callback*>>;
+
+  static Passing passing_of(const Point& at, std::size_t word);
   ForeignCall foreign_call(const classfile::MethodRef& ref, classfile::Opcode op,
                            const std::vector<bool>& is_inert);
   Hooks hooks_used_by(const std::string& owner, const classfile::MethodRef& ref,
@@ -61,15 +72,15 @@ class Callbacks {
   const std::vector<Callback>& all();
   const std::vector<Callback>& of(const Klass& k);
   const std::vector<Callback>& of(const Function& function);
-  bool is_evident(const Point& at, std::size_t word, const TracedObject& object,
-                  const Callback& callback);
-  std::vector<const Callback*> of(const TracedObject& object);
+  bool is_evident(const Passing& passing, const TracedObject& object, const Callback& callback);
+  std::vector<const Callback*> evident_of(const Passing& passing, const TracedObject& object);
 
   Code& code_;
   std::optional<std::vector<Callback>> all_{};
   std::unordered_map<const classfile::Method*, Hooks> hooks_{};
   std::unordered_map<const void*, std::vector<Callback>> by_object_{};
   std::unordered_map<const classfile::Instruction*, std::vector<Target>> evident_{};
+  std::map<Passing, Evident> by_passing_{};
 };
 
 }  // namespace heapsum::analysis

@@ -11,18 +11,35 @@ using classfile::kObject;
 using classfile::Opcode;
 
 std::vector<TracedObject> ObjectTrace::run(std::size_t most) {
-  for (; most > 0 && !waiting_.empty(); --most, waiting_.pop_front()) visit(waiting_.front());
+  while (most > 0 && !waiting_.empty()) {
+    const Value value = waiting_.front();
+    waiting_.pop_front();
+    if (!value.calls.empty()) {
+      take_first_call(value);
+    } else if (value.def != kUnknownDef &&
+               is_new(value.in.method, value.def, value.view, value.has_only_contents)) {
+      visit(value);
+      --most;
+    }
+  }
   return std::exchange(found_, {});
+}
+
+void ObjectTrace::take_first_call(Value value) {
+  const Point& call = value.calls.front();
+  value.calls = value.calls.subspan(1);
+  if (!value.calls.empty()) waiting_.push_front(value);
+  const auto word = static_cast<std::size_t>(-1 - value.def);
+  const bool passes_arguments = is_call(call.op()) ? !code_.is_jdks(call.called().owner.name)
+                                                   : value.in.method->name != "<init>";
+  if (!passes_arguments || word >= code_.operands(call).size()) return;
+  const auto& defs = code_.operands(call)[word].defs;
+  for (auto def = defs.rbegin(); def != defs.rend(); ++def)
+    waiting_.push_front({call.in, *def, value.view});
 }
 
 bool ObjectTrace::is_new(const void* node, Def def, View view, bool has_only_contents) {
   return seen_.emplace(node, def, view.as, view.has_only_elements, has_only_contents).second;
-}
-
-void ObjectTrace::follow(const Value& value) {
-  if (value.def != kUnknownDef &&
-      is_new(value.in.method, value.def, value.view, value.has_only_contents))
-    waiting_.push_back(value);
 }
 
 void ObjectTrace::follow_operand(const Point& at, std::size_t word, View view) {
@@ -133,9 +150,8 @@ void ObjectTrace::visit_parameter(const Value& value) {
     if (const auto type = signature.next(); type && slot == word) add_declared(*type);
     slot += m.type->parameters[n].slots();
   }
-  for (const Point& call : code_.calls(m))
-    if (is_call(call.op()) ? !code_.is_jdks(call.called().owner.name) : m.name != "<init>")
-      follow_operand(call, word, value.view);
+  if (const std::vector<Point>& calls = code_.calls(m); !calls.empty())
+    follow({value.in, value.def, value.view, false, calls});
 }
 
 void ObjectTrace::visit_call(const Point& call, View view) {

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <deque>
+#include <span>
 #include <tuple>
 
 #include <heapsum/analysis/code.hpp>
@@ -18,6 +19,8 @@ struct TracedObject {
   const Function* function = nullptr;
   bool is_allocated = false;  // otherwise `of` is a declared type
   std::string_view as{};      // the type by which its holder knows it; empty: it has no holder
+  // NOLINTNEXTLINE(readability-implicit-bool-conversion): it is in the generated comparison
+  auto operator<=>(const TracedObject&) const = default;
 };
 
 class ObjectTrace {
@@ -49,14 +52,17 @@ class ObjectTrace {
     Def def;
     View view;
     bool has_only_contents = false;
+    /// If there are some, it stands for their arguments to the parameter `def`. A helper has thousands, and a trace gets to few.
+    std::span<const Point> calls{};
   };
 
-  void follow(const Value& value);
+  void follow(const Value& value) { waiting_.push_back(value); }
   void follow_operand(const Point& at, std::size_t word, View view);
   void follow_result(const MethodPlace& method, View view);
   void follow_field(const classfile::Field& field, View view);
   void follow_arguments(const Point& call, std::size_t first, View view);
   void add_declared(const classfile::GenericType& type);
+  void take_first_call(Value value);
   void visit(const Value& value);
   void visit_contents(const Value& value);
   void visit_parameter(const Value& value);
