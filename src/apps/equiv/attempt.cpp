@@ -17,8 +17,6 @@ namespace heapsum::equiv {
 
 namespace {
 
-using report::EquivVerdict;
-
 constexpr std::uint64_t kMoreSteps = 1'000'000;  // for a replay, than the paths took
 constexpr std::size_t kMostFailedReplays = 12;   // of one attempt
 constexpr std::size_t kMostTriesOfPair = 3;
@@ -261,11 +259,9 @@ class Exploration {
   }
 
   void judge(LeftOut& left) {
-    report::MethodEquivalence& m = found_.method;
-    if (has_regression()) {
-      m.verdict = EquivVerdict::different;
-      return;
-    }
+    Table& m = found_.method;
+    m.is_compared = true;
+    if (has_regression()) return;
     found_.deferred = left.deferred;
     found_.is_stopped = left.stop != explore::Stop::finished;
     explore::Result &before = left.results.at(Side::before), &after = left.results.at(Side::after);
@@ -292,12 +288,9 @@ class Exploration {
     if (m.pairs == 0 && doubts_.empty() && !found_.is_stopped)
       doubts_.insert("no input lets both versions complete");
     m.reasons.insert(m.reasons.end(), doubts_.begin(), doubts_.end());
-    if (!m.differences.empty())
-      m.verdict = EquivVerdict::different;
-    else if (!doubts_.empty() || !task::are_all_reasons(context_.settings.accepted, task_, all))
-      m.verdict = EquivVerdict::inconclusive;
-    else if (!m.reasons.empty())
-      m.verdict = EquivVerdict::within_bounds;
+    if (!m.reasons.empty()) m.add_gap(Gap::accepted);
+    if (!doubts_.empty() || !task::are_all_reasons(context_.settings.accepted, task_, all))
+      m.add_gap(Gap::open);
   }
 
   void add_cuts(const char* version, const explore::Result& result,

@@ -7,11 +7,12 @@
 #include <heapsum/task/work.hpp>
 
 #include "difference.hpp"
+#include "table.hpp"
 
 namespace heapsum::equiv {
 
 struct Attempt {
-  report::MethodEquivalence method{};          // without its name
+  Table method{};                              // without its name
   std::vector<semantics::InputHeap> inputs{};  // of its differences, unless only a JVM shows them
   task::BoundKinds left_out_by{};
   bool is_stopped = false;  // by a limit on time, work or memory

@@ -6,6 +6,7 @@
 #include <heapsum/task/ladder.hpp>
 
 #include "attempt.hpp"
+#include "passes.hpp"
 
 namespace heapsum::equiv {
 
@@ -15,7 +16,7 @@ using report::EquivVerdict;
 
 /// Other bounds would not help.
 bool is_decided(const Attempt& attempt) {
-  return !attempt.deferred.empty() || attempt.method.verdict == EquivVerdict::equivalent ||
+  return !attempt.deferred.empty() || attempt.method.verdict() == EquivVerdict::equivalent ||
          !std::ranges::all_of(attempt.method.differences,
                               &report::VersionDifference::is_likely_fix);
 }
@@ -40,7 +41,8 @@ class PairBounds {
  private:
   Attempt best() {
     std::optional<Attempt> small;
-    if (const auto limits = task::lowest(given_.how.limits, context_.settings.raised)) {
+    if (const auto limits = task::lowest(given_.how.limits, context_.settings.raised);
+        limits && pass::kLowestBounds.runs()) {
       task::Rung low = brief(task::kBriefWork / 2);
       low.how.limits = *limits;
       low.how.limits.max_string_length = given_.how.limits.max_string_length;
@@ -56,7 +58,7 @@ class PairBounds {
   /// No input within the bounds has an object whose array is always longer. Long arrays make every array costly, so they come second.
   Attempt with_fixed_lengths(Attempt usual) {
     if (!pair_.java || pair_.java->fixed_lengths.empty() || is_decided(usual) || usual.is_stopped ||
-        !usual.left_out_by.arrays)
+        !usual.left_out_by.arrays || !pass::kFixedLengths.runs())
       return usual;
     task::Task task = given_.task_on(pair_.before);
     std::set<std::uint32_t> lengths = pair_.java->fixed_lengths;
@@ -68,6 +70,7 @@ class PairBounds {
   }
 
   Attempt raised(Attempt usual) {
+    if (!is_decided(usual) && usual.left_out_by.any() && !pass::kHigherBounds.runs()) return usual;
     const bool is_brief = context_.settings.is_raising_brief;
     task::Ladder<Attempt> ladder(
         is_brief ? brief(task::kBriefWork) : given_,

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <functional>
 #include <map>
 #include <set>
 
@@ -12,12 +11,9 @@
 #include <heapsum/assumptions/ground.hpp>
 #include <heapsum/cluster/job.hpp>
 
-#include "edits/interim.hpp"
 #include "edits/outward.hpp"
-#include "java/pooled.hpp"
 #include "ledger/ledger.hpp"
 #include "revision.hpp"
-#include "states/searches.hpp"
 
 namespace heapsum::equiv {
 
@@ -30,7 +26,7 @@ report::Grounds grounds_of(const Versions& versions, const std::vector<Row>& row
   if (!versions.unread_fields.empty())
     trusted[assumptions::Trust::no_reflective_reads] = versions.unread_fields;
   for (const Row& row : rows) {
-    if (row.method.verdict == report::EquivVerdict::different) continue;
+    if (row.method.verdict() == report::EquivVerdict::different) continue;
     for (const auto& [what, subjects] : row.grounds.trusted)
       trusted[what].insert(subjects.begin(), subjects.end());
     for (const assumptions::Used::Proved& fact : row.grounds.proved)
@@ -66,15 +62,19 @@ bool reaches_no_change(const report::MethodEquivalence& m) {
          m.options.mode.empty() && m.reasons.empty();
 }
 
+report::EquivVerdict verdict_of(const std::vector<Row>& rows) {
+  auto worst = report::EquivVerdict::equivalent;
+  for (const Row& row : rows) worst = std::max(worst, row.method.verdict());
+  return worst;
+}
+
 /// Adds a row with the obligations that the others leave out.
-void audit(Versions& versions, report::EquivFindings& f, std::vector<Row>& rows) {
+void audit(Versions& versions, const report::EquivFindings& f, std::vector<Row>& rows) {
   std::set<std::string> trusted;
   for (const auto& [name, sentence] : f.grounds.trusted) trusted.insert(name);
   Row open{{.entry = f.after}};
-  for (const std::string& reason : versions.omissions(trusted)) open.add_reason(reason);
-  if (open.method.reasons.empty()) return;
-  f.verdict = open.method.verdict;
-  rows.push_back(std::move(open));
+  for (const std::string& reason : versions.omissions(trusted)) open.method.add_reason(reason);
+  if (!open.method.reasons.empty()) rows.push_back(std::move(open));
 }
 
 void fill(Comparison& all, std::vector<Row> rows, const Settings& settings) {
@@ -91,9 +91,10 @@ void fill(Comparison& all, std::vector<Row> rows, const Settings& settings) {
     f.notes.emplace_back("Only outcomes and results are compared.");
   for (const std::string& field : settings.ignored)
     f.notes.push_back(fmt::format("The field {} is not compared.", field));
-  f.verdict = settle(*all.versions, rows);
-  if (f.verdict <= report::EquivVerdict::within_bounds) audit(*all.versions, f, rows);
-  for (Row& row : rows) f.methods.push_back(std::move(row.method));
+  settle(*all.versions, rows);
+  if (verdict_of(rows) <= report::EquivVerdict::within_bounds) audit(*all.versions, f, rows);
+  f.verdict = verdict_of(rows);
+  for (const Row& row : rows) f.methods.push_back(row.method.reported());
   const auto is_by_calls = [](const report::MethodEquivalence& m) {
     return !std::ranges::all_of(m.differences, &report::VersionDifference::sets_fields);
   };
@@ -127,33 +128,15 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
           fmt::format("heapsum: error: --ignore-field: neither version has a field {}\n", field),
           true}};
   Interim interim(all.findings, *all.versions, settings);
-  const auto before_calls = task::Clock::now();
-  const Pooled by_calls = job != nullptr && job->is_helper()
-                              ? Pooled{}
-                              : pooled_differences(*all.versions, sources, settings,
-                                                   std::bind_front(&Interim::add_pool, &interim));
-  Settings rest = settings;
-  rest.spent = task::Clock::now() - before_calls;
-  BuiltRows built = job != nullptr && job->is_helper()
-                        ? BuiltRows{}
-                        : compare_built(*all.versions, by_calls, rest);
-  rest.spent = task::Clock::now() - before_calls;
-  auto [rows, counterexamples, tests] =
-      rows_of(*all.versions, by_calls, rest, job, std::bind_front(&Interim::add, &interim));
+  auto [rows, counterexamples, tests, grounds] =
+      rows_of(*all.versions, sources, settings, job, interim);
   all.counterexamples = std::move(counterexamples);
   all.tests_by_calls = std::move(tests);
-  std::ranges::move(built.tests, std::back_inserter(all.tests_by_calls));
-  rows.insert(rows.begin(), built.rows.begin(), built.rows.end());
-  std::ranges::move(built.notes, std::back_inserter(all.versions->notes));
   for (const Row& row : rows)
     if (row.error) return Failure{*row.error};
-  for (const programs::LeftOut& code : all.versions->unread) {
-    report::MethodEquivalence& open = rows.emplace_back().method;
-    open.entry = code.entry;
-    open.verdict = report::EquivVerdict::inconclusive;
-    open.reasons = {code.why};
-  }
-  all.findings.grounds = std::move(built.grounds);
+  for (const programs::LeftOut& code : all.versions->unread)
+    rows.emplace_back(Row{{.entry = code.entry}}).method.add_reason(code.why);
+  all.findings.grounds = std::move(grounds);
   fill(all, std::move(rows), settings);
   if (sources.before.entry.empty()) std::erase_if(all.findings.methods, reaches_no_change);
   all.findings.seconds = std::chrono::duration<double>(task::Clock::now() - begin).count();

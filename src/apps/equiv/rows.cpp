@@ -123,11 +123,11 @@ class Comparer : public Comparisons {
       how.budget.work_share = std::min(kWorkOfLemma, request.work.value_or(4 * kWorkOfLemma) / 4);
     Reply reply{.paused = request.paused};
     reply.row = row_of(request.topic, how, end, reply.paused);
-    if (reply.row.is_refuted) reply.row.add_reason(task::kRefutedProof);
+    if (reply.row.is_refuted) reply.row.method.add_reason(task::kRefutedProof);
     for (Row::Witness& witness : reply.row.witnesses) witness.topic = request.topic;
     task::Lack& lack = reply.row.usage.lack;
     if (Budget{end}.is_late()) lack = task::Lack::time;
-    if (is_lemma || reply.row.method.verdict != report::EquivVerdict::inconclusive)
+    if (is_lemma || reply.row.method.verdict() != report::EquivVerdict::inconclusive)
       lack = task::Lack::nothing;
     if (lack == task::Lack::nothing) reply.paused = {};
     reply.is_final = !how.budget.until(end).is_expired();
@@ -150,7 +150,8 @@ class Comparer : public Comparisons {
       *end -= (*end - task::Clock::now()) / 10;
     if (const auto bounds = task::bounds_of(given.how, pair.before.program); !bounds)
       return Failure{bounds.error()};
-    Attempt found = topic.is_proved ? Attempt{} : with_best_bounds(pair, given.how, end, context);
+    Attempt found = topic.is_proved ? Attempt{{.is_compared = true}}
+                                    : with_best_bounds(pair, given.how, end, context);
     if (!found.deferred.empty()) return found;
     if (pair.java && pair.java->sequence && pair.java->sequence->calls.size() > 1) return found;
     return with_second_opinion(std::move(found), pair, given.task_on(pair.before), context);
@@ -158,7 +159,6 @@ class Comparer : public Comparisons {
 
   Row row_of(const Topic& topic, task::Settings how, task::Deadline deadline, Row& paused) {
     const Subject& subject = subject_of(topic);
-    using report::EquivVerdict;
     const Context context{settings_, subject.role == Subject::Role::lemma ? nullptr : jvms_.get(),
                           *reporter_};
     Row row = paused.cases > 0 ? paused : Row{{.entry = subject.name, .where = subject.where}};
@@ -168,7 +168,7 @@ class Comparer : public Comparisons {
     for (; row.cases < subject.cases.size(); ++row.cases) {
       const PairMaker& make = subject.cases[row.cases];
       if (how.budget.until(&make == subject.cases.data() ? std::nullopt : deadline).is_expired()) {
-        row.add_reason("--timeout or an interrupt came before all cases were compared");
+        row.method.add_reason("--timeout or an interrupt came before all cases were compared");
         break;
       }
       if (row.usage.lack == task::Lack::nothing) paused = row;
@@ -181,11 +181,11 @@ class Comparer : public Comparisons {
         return row;
       }
     }
-    for (const std::string& reason : subject.reasons) row.add_reason(reason);
+    for (const std::string& reason : subject.reasons) row.method.add_reason(reason);
     if (!subject.bound.empty())
-      row.add_reason(subject.bound, context.settings.are_calls_accepted
-                                        ? EquivVerdict::within_bounds
-                                        : EquivVerdict::inconclusive);
+      row.method.add_reason(subject.bound,
+                            settings_.are_calls_accepted ? Gap::accepted : Gap::open);
+    row.method.is_compared = true;
     return row;
   }
 
@@ -217,11 +217,12 @@ class Comparer : public Comparisons {
     });
     row.extent = supply.extent();
     if (served.is_late)
-      row.add_reason("--timeout or an interrupt came before the code that it calls was lowered");
+      row.method.add_reason(
+          "--timeout or an interrupt came before the code that it calls was lowered");
     else if (!served.last && served.last.error().is_usage)
       row.error = served.last.error();
     else if (!served.last)
-      row.add_reason(served.last.error().message);
+      row.method.add_reason(served.last.error().message);
     else if (last)
       add_case(row, make, pair, *last);
   }
@@ -234,7 +235,7 @@ class Comparer : public Comparisons {
     }
     if (!pair.java || !pair.java->has_input_of_reshaped_class) return true;
     row.needs_calls = !subject.receivers.empty();
-    row.add_reason("it uses fields that only one version has, so no input fits both");
+    row.method.add_reason("it uses fields that only one version has, so no input fits both");
     return false;
   }
 
@@ -242,12 +243,13 @@ class Comparer : public Comparisons {
                 const Attempt& attempt) {
     row.is_refuted |= attempt.is_refuted;
     if (attempt.is_stopped) row.usage.lack = task::Lack::work;
-    const report::MethodEquivalence& found = attempt.method;
-    report::MethodEquivalence& all = row.method;
-    if (all.options.mode.empty() || found.verdict > all.verdict) all.options = found.options;
-    all.verdict = std::max(all.verdict, found.verdict);
+    const Table& found = attempt.method;
+    Table& all = row.method;
+    const bool is_worse =
+        all.differences.empty() && (!found.differences.empty() || found.gap > all.gap);
+    if (all.options.mode.empty() || is_worse) all.options = found.options;
     all.pairs += found.pairs;
-    for (const std::string& reason : found.reasons) row.add_reason(reason, found.verdict);
+    all.add_gaps_of(found);
     for (std::size_t n = 0; n < found.differences.size(); ++n) {
       const report::VersionDifference& d = found.differences[n];
       if (d.is_likely_fix && !all.differences.empty()) continue;
@@ -305,11 +307,6 @@ void Row::rest_on(const assumptions::Used& more) {
   for (const auto& [what, subjects] : more.trusted)
     grounds.trusted[what].insert(subjects.begin(), subjects.end());
   grounds.proved.insert(more.proved.begin(), more.proved.end());
-}
-
-void Row::add_reason(const std::string& reason, report::EquivVerdict verdict) {
-  method.verdict = std::max(method.verdict, verdict);
-  if (std::ranges::count(method.reasons, reason) == 0) method.reasons.push_back(reason);
 }
 
 std::unique_ptr<Comparisons> comparisons(Versions& versions, const Settings& settings,

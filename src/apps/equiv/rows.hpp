@@ -11,6 +11,7 @@
 #include <heapsum/assumptions/ground.hpp>
 #include <heapsum/task/scheduler.hpp>
 
+#include "table.hpp"
 #include "versions.hpp"
 
 namespace heapsum::equiv {
@@ -32,7 +33,7 @@ struct Row {
     Topic topic{};
   };
 
-  report::MethodEquivalence method{};
+  Table method{};
   std::vector<Witness> witnesses{};
   assumptions::Used grounds{};
   std::set<std::string> unknown{};
@@ -49,8 +50,6 @@ struct Row {
   lower::Extent extent{};  // of its latest pair
 
   void rest_on(const assumptions::Used& more);
-  void add_reason(const std::string& reason,
-                  report::EquivVerdict verdict = report::EquivVerdict::inconclusive);
 };
 
 class Comparisons {

@@ -20,7 +20,7 @@ void Interim::add_pool(const Pooled& pooled) {
 }
 
 void Interim::add(const Topic& topic, const Row& row) {
-  if (row.method.verdict != report::EquivVerdict::different || row.needs_calls) return;
+  if (row.method.verdict() != report::EquivVerdict::different || row.needs_calls) return;
   const std::lock_guard lock(mutex_);
   if (topic.calls) {
     of_classes_.insert_or_assign({topic.subject, row.method.entry}, row);
@@ -44,13 +44,12 @@ void Interim::pass_on() const {
     if (counts(row)) of_classes.push_back(row);
   // The other subjects are still open.
   for (const auto& [n, calls] : pooled_.by_subject)
-    by_subject.try_emplace(n, Row{{.entry = versions_.subjects[n].name,
-                                   .where = versions_.subjects[n].where,
-                                   .verdict = report::EquivVerdict::inconclusive}});
+    by_subject.try_emplace(
+        n, Row{{.entry = versions_.subjects[n].name, .where = versions_.subjects[n].where}});
   show_by_calls(pooled_, settings_, by_subject, of_classes);
   report::EquivFindings found = head_;
-  const auto keep = [&](Row& row) {
-    if (!row.method.differences.empty()) found.methods.push_back(std::move(row.method));
+  const auto keep = [&](const Row& row) {
+    if (!row.method.differences.empty()) found.methods.push_back(row.method.reported());
   };
   for (auto& [n, row] : by_subject) keep(row);
   std::ranges::for_each(of_classes, keep);

@@ -5,10 +5,13 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/cluster/job.hpp>
+
 #include "java/second_opinion.hpp"
 #include "java/shown_by_calls.hpp"
 #include "ledger/ledger.hpp"
-#include "reinterpreted.hpp"
+#include "passes.hpp"
+#include "states/searches.hpp"
 
 namespace heapsum::equiv {
 
@@ -20,37 +23,52 @@ constexpr double kPartForEdits = 0.75;
 
 class Outward {
  public:
-  Outward(Versions& versions, Comparisons& comparisons)
-      : versions_(versions), subjects_(versions.subjects), comparisons_(comparisons) {}
+  Outward(Versions& versions, Settings settings)
+      : versions_(versions), settings_(std::move(settings)) {}
 
-  Rows all(Pooled pooled, Settings settings) && {
-    const task::Clock::time_point begin = task::Clock::now();
-    for (std::size_t n = 0; n < subjects_.size(); ++n)
-      if (const Subject& s = subjects_[n]; s.is_by_states)
-        rows_[n] = {.method = {s.name, s.where, EquivVerdict::inconclusive}, .needs_calls = true};
+  Rows all(const Sources& sources, cluster::Job* job, Interim& interim) && {
+    Pooled pooled;
+    BuiltRows built;
+    if (job == nullptr || !job->is_helper()) {
+      pooled = pooled_differences(versions_, sources, settings_,
+                                  std::bind_front(&Interim::add_pool, &interim));
+      built = compare_built(versions_, pooled, rest());
+    }
+    comparisons_ = comparisons(versions_, rest(), job, std::bind_front(&Interim::add, &interim));
     mark_shown(pooled);
     compare_edited();
     // The values of the solver's counterexamples are often all that the calls lacked.
-    settings.spent += task::Clock::now() - begin;
-    pooled = with_hinted_differences(pooled, hints_in(rows_, pooled), versions_, settings);
+    pooled = with_hinted_differences(pooled, hints_in(rows_, pooled), versions_, rest());
     mark_shown(pooled);
     compare_callers();
-    for (const auto& [n, row] : rows_) reinterpreted_.learn_from(subjects_[n], row);
     std::vector<Row> of_classes = compare_calls();
-    if (wants_second_opinion(settings)) test_lockstep_proofs();
-    Rows all{.tests_by_calls = show_by_calls(pooled, settings, rows_, of_classes)};
+    if (wants_second_opinion(settings_)) test_lockstep_proofs();
+    std::vector<TestByCalls> tests = show_by_calls(pooled, settings_, rows_, of_classes);
+    return joined(std::move(built), std::move(of_classes), std::move(tests));
+  }
+
+ private:
+  using Role = Subject::Role;
+
+  /// Returns the settings for a pass that begins now.
+  const Settings& rest() {
+    settings_.spent = task::Clock::now() - begin_;
+    return settings_;
+  }
+
+  Rows joined(BuiltRows built, std::vector<Row> of_classes, std::vector<TestByCalls> tests) {
+    Rows all{std::move(built.rows), {}, std::move(tests), std::move(built.grounds)};
+    std::ranges::move(built.tests, std::back_inserter(all.tests_by_calls));
+    std::ranges::move(built.notes, std::back_inserter(versions_.notes));
     for (auto& [n, row] : rows_)
       if (!row.needs_calls) all.rows.push_back(std::move(row));
     std::ranges::move(of_classes, std::back_inserter(all.rows));
     for (const Row& row : all.rows)
       for (const Row::Witness& witness : row.witnesses)
-        if (auto one = comparisons_.counterexample(witness))
+        if (auto one = comparisons_->counterexample(witness))
           all.counterexamples.push_back(*std::move(one));
     return all;
   }
-
- private:
-  using Role = Subject::Role;
 
   void mark_shown(const Pooled& pooled) {
     for (const auto& [n, calls] : pooled.by_subject)
@@ -62,6 +80,9 @@ class Outward {
   }
 
   void compare_edited() {
+    for (std::size_t n = 0; n < subjects_.size(); ++n)
+      if (const Subject& s = subjects_[n]; s.is_by_states)
+        rows_[n] = {.method = {s.name, s.where}, .needs_calls = true};
     add_implied();
     const std::vector<Topic> edited = open_from(Role::edited);
     are_all_edited_ = edited.size() == open_from(Role::caller).size();
@@ -84,7 +105,7 @@ class Outward {
   }
 
   void compare(const std::vector<Topic>& topics, double part) {
-    std::vector<Row> found = comparisons_.rows(topics, part);
+    std::vector<Row> found = comparisons_->rows(topics, part);
     for (std::size_t n = 0; n < topics.size(); ++n) rows_[topics[n].subject] = std::move(found[n]);
   }
 
@@ -93,7 +114,7 @@ class Outward {
     Row implied;
     implied.grounds.trusted.try_emplace(assumptions::Trust::jvm);
     for (const auto& [n, row] : rows_)
-      if (row.method.verdict == EquivVerdict::equivalent && row.is_for_callers && row.cases > 0 &&
+      if (row.method.verdict() == EquivVerdict::equivalent && row.is_for_callers && row.cases > 0 &&
           row.unbuilt.empty() && !row.error &&
           (!needs_coverage(row) || std::ranges::includes(row.compared, row.reachable))) {
         proved.insert(n);
@@ -105,8 +126,10 @@ class Outward {
       implied.method = {.entry = subject.name,
                         .where = subject.where,
                         .proof = subject.role == Role::lockstep ? report::EquivProof::lockstep
-                                                                : report::EquivProof::callees};
-      rows_.try_emplace(n, implied);
+                                                                : report::EquivProof::callees,
+                        .is_compared = true};
+      if (!rows_.contains(n) && (subject.role == Role::lockstep || pass::kCallees.runs()))
+        rows_.emplace(n, implied);
     }
   }
 
@@ -115,7 +138,7 @@ class Outward {
     for (const auto& [n, row] : rows_)
       if (row.method.proof == report::EquivProof::lockstep)
         topics.push_back({.subject = n, .is_proved = true});
-    std::vector<Row> found = comparisons_.rows(topics, 1);
+    std::vector<Row> found = comparisons_->rows(topics, 1);
     for (std::size_t n = 0; n < topics.size(); ++n)
       if (found[n].is_refuted) rows_[topics[n].subject] = std::move(found[n]);
   }
@@ -128,18 +151,16 @@ class Outward {
       if (reinterpreted_.classes.contains(row.states.back().shows_in))
         part = CallsWish::Part::with_method;
       if (classes.empty()) classes = {of};
-      row.method.verdict = EquivVerdict::inconclusive;
-      row.add_reason(
+      row.method.add_reason(
           fmt::format("a constructor gives the private fields of {} other values, and no call "
                       "sequence (--calls) showed this difference: {}",
                       classfile::java_name(of), headline(row.method.differences.back())));
       row.method.differences.clear();
       row.witnesses.clear();
     } else {
-      if (row.unbuilt.empty() || row.method.verdict == EquivVerdict::different) return {};
+      if (row.unbuilt.empty() || row.method.verdict() == EquivVerdict::different) return {};
       for (const std::string& reason : row.unbuilt)
-        row.add_reason(reason,
-                       classes.empty() ? EquivVerdict::inconclusive : EquivVerdict::within_bounds);
+        row.method.add_reason(reason, classes.empty() ? Gap::open : Gap::accepted);
       if (row.usage.lack != task::Lack::nothing) return {};
     }
     std::vector<CallsWish> all(classes.size(), {{}, part, *subject.method, reinterpreted_.classes});
@@ -149,6 +170,7 @@ class Outward {
 
   /// Returns the rows of the classes whose fields differ.
   std::vector<Row> compare_calls() {
+    for (const auto& [n, row] : rows_) reinterpreted_.learn_from(subjects_[n], row);
     std::vector<Topic> topics;
     std::set<std::string> reshaped;
     for (auto& [n, row] : rows_)
@@ -158,7 +180,7 @@ class Outward {
         for (CallsWish& wish : calls_for(subjects_[n], row)) topics.push_back({n, std::move(wish)});
     const std::size_t of_methods = topics.size();
     for (const std::string& of : reshaped) topics.push_back({0, CallsWish{of}});
-    std::vector<Row> found = comparisons_.rows(topics, 1);
+    std::vector<Row> found = comparisons_->rows(topics, 1);
     for (std::size_t n = 0; n < of_methods; ++n)
       add_calls(rows_.at(topics[n].subject), std::move(found[n]));
     found.erase(found.begin(), found.begin() + static_cast<std::ptrdiff_t>(of_methods));
@@ -166,7 +188,7 @@ class Outward {
   }
 
   void add_calls(Row& row, Row calls) const {
-    if (row.method.verdict == EquivVerdict::different) return;
+    if (row.method.verdict() == EquivVerdict::different) return;
     if (calls.error) row.error = calls.error;
     if (!calls.states.empty() && reinterpreted_.explaining(calls).empty()) {
       calls.method.entry = row.method.entry;
@@ -174,20 +196,21 @@ class Outward {
       row.method = std::move(calls.method);
       row.witnesses = std::move(calls.witnesses);
     } else if (!calls.states.empty()) {
-      row.add_reason(
+      row.method.add_reason(
           "a call sequence differs only on an argument whose private fields may have another "
           "meaning");
     } else if (row.states.empty()) {
-      for (const std::string& reason : calls.method.reasons)
-        row.add_reason(reason, calls.method.verdict);
+      row.method.add_gaps_of(calls.method);
       row.rest_on(calls.grounds);
       row.compared.merge(calls.compared);
     }
   }
 
   Versions& versions_;
-  const std::vector<Subject>& subjects_;
-  Comparisons& comparisons_;
+  const std::vector<Subject>& subjects_ = versions_.subjects;
+  Settings settings_;
+  const task::Clock::time_point begin_ = task::Clock::now();
+  std::unique_ptr<Comparisons> comparisons_{};
   std::map<std::size_t, Row> rows_{};  // by subject
   Reinterpreted reinterpreted_{};
   bool are_all_edited_ = false;
@@ -195,10 +218,9 @@ class Outward {
 
 }  // namespace
 
-Rows rows_of(Versions& versions, const Pooled& pooled, const Settings& settings, cluster::Job* job,
-             OnRow on_row) {
-  return Outward(versions, *comparisons(versions, settings, job, std::move(on_row)))
-      .all(pooled, settings);
+Rows rows_of(Versions& versions, const Sources& sources, const Settings& settings,
+             cluster::Job* job, Interim& interim) {
+  return Outward(versions, settings).all(sources, job, interim);
 }
 
 }  // namespace heapsum::equiv

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// The order of a comparison: the edited methods, then the callers that their proofs do not cover, then call sequences where the
-// versions cannot share an input.
+// Runs the passes (passes.hpp): calls first, then the solver from the edited methods outward to their callers.
 #pragma once
 
 #include <vector>
 
-#include "java/pooled.hpp"
-#include "rows.hpp"
+#include "interim.hpp"
 
 namespace heapsum::equiv {
 
@@ -14,9 +12,10 @@ struct Rows {
   std::vector<Row> rows{};
   std::vector<Counterexample> counterexamples{};
   std::vector<TestByCalls> tests_by_calls{};
+  report::Grounds grounds{};  // of --inputs built
 };
 
-Rows rows_of(Versions& versions, const Pooled& pooled, const Settings& settings, cluster::Job* job,
-             OnRow on_row);
+Rows rows_of(Versions& versions, const Sources& sources, const Settings& settings,
+             cluster::Job* job, Interim& interim);
 
 }  // namespace heapsum::equiv

@@ -15,6 +15,7 @@
 #include "ledger/declarations.hpp"
 #include "ledger/scope.hpp"
 #include "pairs.hpp"
+#include "passes.hpp"
 #include "states/classes.hpp"
 
 namespace heapsum::equiv {
@@ -191,7 +192,7 @@ class JavaVersions : public Versions {
 
   void find_edits() {
     for (const auto& [method, name] : merged_.changed) {
-      if (runs_in_lockstep(files_, method))
+      if (runs_in_lockstep(files_, method) && pass::kLockstep.runs())
         decided.insert(name);
       else if (!is_one_sided_helper(files_, method))
         edits_.insert(method);
@@ -212,7 +213,8 @@ class JavaVersions : public Versions {
       const std::size_t first = subjects.size();
       if (affected_.called.contains(method) && has_body(*files_.before, method) &&
           has_body(*files_.after, method) &&
-          std::ranges::count(subjects, std::optional(method), &Subject::method) == 0)
+          std::ranges::count(subjects, std::optional(method), &Subject::method) == 0 &&
+          pass::kLemmas.runs())
         add_subject(method);
       if (subjects.size() > first) subjects.back().role = Subject::Role::lemma;
     }

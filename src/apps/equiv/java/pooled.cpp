@@ -7,6 +7,7 @@
 #include <heapsum/classfile/bytecode.hpp>
 
 #include "differing_calls.hpp"
+#include "passes.hpp"
 #include "states/careful.hpp"
 #include "version_pool.hpp"
 #include "walk_restrictions.hpp"
@@ -99,7 +100,7 @@ class PooledComparison {
       return !one.second.empty() && one.second[0].role == Subject::Role::edited;
     });
     walk(classes);
-    if (found_.has_only_walks) return std::move(found_);
+    if (found_.has_only_walks || !pass::kPools.runs()) return std::move(found_);
     for (const Pass pass : {Pass::brief, Pass::thorough})
       for (const ClassToCall& one : classes)
         for (VersionPool* guide : {&before_, &after_})
@@ -328,7 +329,7 @@ Pooled pooled_differences(const Versions& versions, const Sources& sources,
 Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Versions& versions,
                                const Settings& settings) {
   if (!known.has_run || (hints.strings.empty() && hints.numbers.empty()) || !versions.java_before ||
-      !versions.java_after)
+      !versions.java_after || !pass::kHints.runs())
     return known;
   const auto before = VersionPool::open(*versions.java_before, versions, settings.trust);
   const auto after = VersionPool::open(*versions.java_after, versions, settings.trust);

@@ -86,16 +86,16 @@ class Opinion {
 
 Attempt with_second_opinion(Attempt attempt, const Pair& pair, const task::Task& task,
                             const Context& context) {
-  report::MethodEquivalence& m = attempt.method;
+  Table& m = attempt.method;
   // Calls of --unknown methods in another order would get each other's results.
   if (context.jvms == nullptr || !wants_second_opinion(context.settings) ||
       !m.differences.empty() ||
-      (m.verdict == EquivVerdict::inconclusive &&
+      (m.verdict() == EquivVerdict::inconclusive &&
        pair.java->unknown.size() > pair.java->inexact.size()))
     return attempt;
   task::Claim claim = task::Claim::open;
-  if (m.verdict == EquivVerdict::equivalent) claim = task::Claim::proved;
-  if (m.verdict == EquivVerdict::within_bounds) claim = task::Claim::within_bounds;
+  if (m.verdict() == EquivVerdict::equivalent) claim = task::Claim::proved;
+  if (m.verdict() == EquivVerdict::within_bounds) claim = task::Claim::within_bounds;
   Opinion opinion(pair, task, context);
   if (opinion.is_over()) return attempt;
   for (const task::Sample& sample :
@@ -105,7 +105,6 @@ Attempt with_second_opinion(Attempt attempt, const Pair& pair, const task::Task&
     if (!found) continue;
     found->shown.condition = {"the input is this counterexample"};
     m.differences.push_back(std::move(found->shown));
-    m.verdict = EquivVerdict::different;
     attempt.states.push_back(std::move(found->state));
     if (!found->is_of_jvm_alone) attempt.inputs.push_back(sample.input);
     attempt.is_refuted = claim != task::Claim::open;

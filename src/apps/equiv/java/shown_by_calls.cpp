@@ -14,14 +14,6 @@ namespace {
 using report::EquivVerdict;
 using report::VersionDifference;
 
-/// A caller can write the input down: it has no null argument, no state of the program's objects and no static state.
-bool has_plain_input(const VersionDifference& d) {
-  const auto is_stub = [](const java::Object& o) { return o.as<java::Stub>() != nullptr; };
-  return !d.sets_fields() && std::ranges::none_of(d.scenario.input.objects, is_stub) &&
-         std::ranges::count(d.scenario.call.arguments, java::Value(java::Null{}),
-                            &java::Argument::value) == 0;
-}
-
 /// A field of a class without an initializer is an input of its own. Calls that set it are the better counterexample.
 bool presets_static_field(const VersionDifference& d) {
   const java::Heap& heap = d.scenario.input;
@@ -47,13 +39,13 @@ class RowsWithCalls {
         !settings.has_built_inputs && count(EquivVerdict::equivalent) == std::ssize(all_);
     for (const auto& [n, calls] : pooled_.by_subject)
       if (Row& row = by_subject_.at(n);
-          row.method.verdict == EquivVerdict::different && !is_of_observer(calls))
+          row.method.verdict() == EquivVerdict::different && !is_of_observer(calls))
         replace_forged(row, calls);
     add_to(EquivVerdict::inconclusive, Taken::counted);
     // A bound may hide a difference that is known to be the method's own.
     for (const auto& [n, calls] : pooled_.by_subject)
       if (Row& row = by_subject_.at(n); calls.is_counted && calls.is_own && !calls.observer &&
-                                        row.method.verdict == EquivVerdict::within_bounds &&
+                                        row.method.verdict() == EquivVerdict::within_bounds &&
                                         !shown_.contains(calls.difference.call))
         add(row, calls);
     if (settings.needs_calls) reopen_forged();
@@ -62,14 +54,14 @@ class RowsWithCalls {
       if (count(EquivVerdict::different) == 0)
         add_to(verdict, is_confirming ? Taken::all : Taken::counted);
     for (Row* row : all_)
-      if (was_proved && row->method.verdict == EquivVerdict::different)
-        row->add_reason(task::kRefutedProof);
+      if (was_proved && row->method.verdict() == EquivVerdict::different)
+        row->method.add_reason(task::kRefutedProof);
     for (auto& [n, row] : by_subject_)
       if (pooled_.are_all_counted && pooled_.unread.contains(n))
         add_unread(row, pooled_.unread.at(n));
     for (auto& [n, row] : by_subject_)
-      if (pooled_.unbuilt.contains(n) && row.method.verdict == EquivVerdict::inconclusive)
-        row.add_reason("no random walk could build an object of its class");
+      if (pooled_.unbuilt.contains(n) && row.method.verdict() == EquivVerdict::inconclusive)
+        row.method.add_reason("no random walk could build an object of its class");
     return std::move(tests_);
   }
 
@@ -78,7 +70,7 @@ class RowsWithCalls {
 
   [[nodiscard]] std::ptrdiff_t count(EquivVerdict verdict) const {
     return std::ranges::count_if(all_,
-                                 [&](const Row* row) { return row->method.verdict == verdict; });
+                                 [&](const Row* row) { return row->method.verdict() == verdict; });
   }
 
   /// The observer has calls of its own and is not proved equivalent, so these calls say nothing about their subject.
@@ -86,7 +78,7 @@ class RowsWithCalls {
     const auto own =
         calls.observer ? pooled_.by_subject.find(*calls.observer) : pooled_.by_subject.end();
     return own != pooled_.by_subject.end() && !own->second.observer &&
-           by_subject_.at(own->first).method.verdict >= EquivVerdict::inconclusive;
+           by_subject_.at(own->first).method.verdict() >= EquivVerdict::inconclusive;
   }
 
   /// A plain input is a call already, and has the condition of its path. A likely fix does not hide another difference.
@@ -105,17 +97,16 @@ class RowsWithCalls {
   void add_to(EquivVerdict verdict, Taken taken) {
     for (const auto& [n, calls] : pooled_.by_subject)
       if (Row& row = by_subject_.at(n);
-          row.method.verdict == verdict && (calls.is_counted || taken == Taken::all) &&
+          row.method.verdict() == verdict && (calls.is_counted || taken == Taken::all) &&
           !shown_.contains(calls.difference.call) && !is_of_observer(calls))
         add(row, calls);
   }
 
   void add(Row& row, const ShownByCalls& calls) {
-    report::MethodEquivalence& m = row.method;
+    Table& m = row.method;
     if (std::exchange(row.needs_calls, false)) all_.push_back(&row);
     // The solver's bounds and reasons say nothing about these calls.
     if (m.differences.empty()) m = {.entry = m.entry, .where = m.where};
-    m.verdict = EquivVerdict::different;
     m.differences.insert(m.differences.begin(), calls.difference);
     shown_.insert(calls.difference.call);
     if (const auto& [of, source] = calls.test; !of.empty()) tests_.push_back(calls.test);
@@ -123,24 +114,23 @@ class RowsWithCalls {
 
   /// A proof covers objects of any size. No --accept covers the unread ones that may differ.
   static void add_unread(Row& row, Unread unread) {
-    const EquivVerdict verdict = row.method.verdict;
+    const EquivVerdict verdict = row.method.verdict();
     if (!row.needs_calls &&
         (verdict == EquivVerdict::equivalent || verdict == EquivVerdict::different))
       return;
     const std::string reason = "calls left objects that are too large to compare in full";
-    if (unread == Unread::alike) return row.add_reason(reason, verdict);
+    if (unread == Unread::alike) return row.method.add_reason(reason, Gap::none);
     row.needs_calls = false;
-    row.add_reason(reason + ", and the rest may differ");
+    row.method.add_reason(reason + ", and the rest may differ");
   }
 
   void reopen_forged() {
-    for (Row* row : all_)
-      if (row->method.verdict == EquivVerdict::different &&
-          std::ranges::none_of(row->method.differences, has_plain_input)) {
-        row->method.verdict = EquivVerdict::inconclusive;
-        row->add_reason(
+    for (Row* row : all_) {
+      row->method.counts_only_calls = true;
+      if (!row->method.differences.empty() && row->method.verdict() != EquivVerdict::different)
+        row->method.add_reason(
             "its counterexample has a null argument, or a state that calls may not build");
-      }
+    }
   }
 
   const Pooled& pooled_;
@@ -153,7 +143,7 @@ class RowsWithCalls {
 /// A subject that the solver has cleared passes its walk on to the suspect with the worst verdict.
 Pooled blamed(const Pooled& pooled, const std::map<std::size_t, Row>& rows) {
   const auto verdict = [&](std::size_t n) {
-    return rows.contains(n) ? rows.at(n).method.verdict : EquivVerdict::equivalent;
+    return rows.contains(n) ? rows.at(n).method.verdict() : EquivVerdict::equivalent;
   };
   Pooled all = pooled;
   for (const auto& [n, calls] : pooled.by_subject) {

@@ -8,14 +8,14 @@
 namespace heapsum::equiv {
 
 bool needs_coverage(const Row& row) {
-  if (row.method.verdict != report::EquivVerdict::equivalent)
-    return row.method.verdict == report::EquivVerdict::within_bounds;
+  if (row.method.verdict() != report::EquivVerdict::equivalent)
+    return row.method.verdict() == report::EquivVerdict::within_bounds;
   return row.method.proof == report::EquivProof::paths &&
          (!row.grounds.proved.empty() ||
           row.grounds.trusted.contains(assumptions::Trust::jdk_models));
 }
 
-report::EquivVerdict settle(const Versions& versions, std::vector<Row>& rows) {
+void settle(const Versions& versions, std::vector<Row>& rows) {
   using report::EquivVerdict;
   std::set<ChangedBlock> compared;
   std::set<std::string> reached = versions.decided;  // methods
@@ -28,25 +28,22 @@ report::EquivVerdict settle(const Versions& versions, std::vector<Row>& rows) {
   }
   for (Row& row : rows) {
     if (!needs_coverage(row)) continue;
-    const char* limit = row.method.verdict == EquivVerdict::within_bounds
+    const char* limit = row.method.verdict() == EquivVerdict::within_bounds
                             ? "within the bounds"
                             : "under the models and inferred facts";
     // An assertion is meant never to fail, but only a search that left nothing out shows that.
-    const bool is_exhaustive = row.method.verdict == EquivVerdict::equivalent;
+    const bool is_exhaustive = row.method.verdict() == EquivVerdict::equivalent;
     for (const ChangedBlock& block : row.reachable)
       if (!compared.contains(block) && !judged.contains(block.method) &&
           !(is_exhaustive && block.fails_assertion))
-        row.add_reason(fmt::format("no path {} runs through the changed code of {}{}", limit,
-                                   block.method,
-                                   block.line == 0 ? "" : fmt::format(" at line {}", block.line)));
+        row.method.add_reason(
+            fmt::format("no path {} runs through the changed code of {}{}", limit, block.method,
+                        block.line == 0 ? "" : fmt::format(" at line {}", block.line)));
   }
   for (const auto& [method, where] : versions.changed)
     if (!reached.contains(method))
       rows.emplace_back(Row{{.entry = method, .where = where}})
-          .add_reason("it changed, and no compared method calls it");
-  EquivVerdict verdict = EquivVerdict::equivalent;
-  for (const Row& row : rows) verdict = std::max(verdict, row.method.verdict);
-  return verdict;
+          .method.add_reason("it changed, and no compared method calls it");
 }
 
 }  // namespace heapsum::equiv

@@ -46,7 +46,8 @@ class PairSearches {
         return calls.second.is_counted && calls.second.of == one.name;
       });
       if (!is_shown) all_.rows.push_back(row_of(one, shares));
-      are_all_closed &= !is_shown && all_.rows.back().method.verdict == EquivVerdict::within_bounds;
+      are_all_closed &=
+          !is_shown && all_.rows.back().method.verdict() == EquivVerdict::within_bounds;
     }
     for (const auto& [name, method] : built.edits)
       if (!are_all_closed || has_run(method)) versions_.changed.erase(name);
@@ -95,14 +96,15 @@ class PairSearches {
     Row row{{.entry = classfile::java_name(one.name), .where = one.where}};
     const std::size_t notes = all_.notes.size();
     closure::Evidence found = search(one.name, shares, row);
-    if (row.method.verdict == EquivVerdict::different) all_.notes.resize(notes);
+    if (row.method.verdict() == EquivVerdict::different) all_.notes.resize(notes);
     work_ += found.work;
     entered_.merge(found.entered);
-    if (row.method.verdict == EquivVerdict::different) return row;
+    if (row.method.verdict() == EquivVerdict::different) return row;
     const std::vector<closure::Obstacle> doubts = found.doubts(nullptr);
-    row.method.verdict = EquivVerdict::within_bounds;
+    row.method.is_compared = true;
+    row.method.add_gap(Gap::accepted);
     row.method.states = found.summary(doubts);
-    for (const closure::Obstacle& doubt : doubts) row.add_reason(doubt.sentence());
+    for (const closure::Obstacle& doubt : doubts) row.method.add_reason(doubt.sentence());
     if (doubts.empty()) row.method.states->sentence = found.claim({});
     if (!doubts.empty() && found.covered.members.empty()) return row;
     report::Grounds& grounds = all_.grounds;
@@ -160,7 +162,6 @@ class PairSearches {
                       d.call, d.before.outcome, d.after.outcome));
       return true;
     }
-    row.method.verdict = EquivVerdict::different;
     row.method.differences = {shown->difference};
     all_.tests.push_back(shown->test);
     return true;
