@@ -94,9 +94,7 @@ def trials_of(args: argparse.Namespace) -> list[Trial]:
     trials = [trial for trial in trials if re.search(args.only, trial.name)]
     if args.sample is None:
         return trials
-    # equiv looks for the callers of an edit in the whole jar. That is not counted as work, and can take minutes.
-    brief = [trial for trial in trials if not (trial.command == "equiv" and trial.subject.path.endswith(".jar"))]
-    return random.Random(args.sample).sample(brief, min(args.runs, len(brief)))
+    return random.Random(args.sample).sample(trials, min(args.runs, len(trials)))
 
 
 def main() -> int:

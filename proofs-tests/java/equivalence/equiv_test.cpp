@@ -327,5 +327,36 @@ TEST(Equiv, OfTwoJarsOnlyTheChangedMethodsAndTheirCallersAreExplored) {
   EXPECT_EQ(verdicts(compared(folder.path("old.jar"), folder.path("new.jar"))), wanted);
 }
 
+TEST(EquivEdits, TheLimitOnWorkLeavesOutTheFarthestCallersForEveryNumberOfJobs) {
+  HS_NEEDS_JDK();
+  constexpr int kFar = 600;
+  const ScratchFolder folder;
+  for (const std::string side : {"old", "new"}) {
+    std::string text = "class Many {\n";
+    for (int i = 0; i < kFar; ++i)
+      text += fmt::format("static int far{0}() {{ return near() + {0}; }}\n", i);
+    text += "static int near() { return value() & 1; }\n";
+    text += fmt::format("static int value() {{ return {}; }}\n", side == "old" ? 2 : 4);
+    folder.write(side + "/Many.java", text + "}");
+  }
+  const auto methods = [&](const std::string& jobs) {
+    std::map<std::string, std::string> all;
+    const Json found =
+        compared(folder.path("old"), folder.path("new"), {"--max-work", "10000", "-j", jobs});
+    for (const Json& m : found.at("methods"))
+      all[m["entry"]] = m["verdict"].dump() + m["reasons"].dump();
+    return all;
+  };
+  const std::string left_out =
+      R"("inconclusive"["--max-work ran out before its code was lowered"])";
+  const auto all = methods("1");
+  EXPECT_EQ(all.size(), kFar + 2U);
+  EXPECT_EQ(all.at("Many.value"), R"("different"[])");
+  EXPECT_NE(all.at("Many.near"), left_out);
+  EXPECT_NE(all.at("Many.far0"), left_out);
+  EXPECT_EQ(all.at("Many.far99"), left_out);
+  EXPECT_EQ(methods("3"), all);
+}
+
 }  // namespace
 }  // namespace heapsum::testing::equiv_test

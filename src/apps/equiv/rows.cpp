@@ -2,9 +2,9 @@
 #include "rows.hpp"
 
 #include <algorithm>
-#include <atomic>
 #include <map>
 #include <mutex>
+#include <numeric>
 
 #include <fmt/format.h>
 
@@ -13,6 +13,7 @@
 #include <heapsum/task/ladder.hpp>
 #include <heapsum/task/samples.hpp>
 
+#include "allowance.hpp"
 #include "attempt.hpp"
 #include "java/second_opinion.hpp"
 
@@ -25,6 +26,8 @@ constexpr task::Work kWorkOfLemma = 200'000;
 constexpr task::Work kWorkIfShown = 300'000;
 /// Beyond so many instructions, further rounds usually cost more than lowering all code.
 constexpr std::size_t kLargestExtent = 3 * lower::kFirstInstructions;
+
+constexpr const char* kNotAdmitted = "--max-work ran out before its code was lowered";
 
 using PairSupply = lower::CodeSupply<Pair, Error>;
 
@@ -52,33 +55,13 @@ class Comparer : public Comparisons {
     if (end)
       *end -= std::chrono::duration_cast<task::Clock::duration>((*end - task::Clock::now()) *
                                                                 (1 - part));
-    std::vector<Row> all(topics.size()), paused(topics.size());
-    if (all.empty()) return all;
-    std::atomic<task::Work> spent = 0;
-    reporter_.emplace(settings_.on_progress, all.size());
-    task::Scheduler scheduler(budget, end, compare_.workers());
-    scheduler.in_shares(task::all_tasks(all.size()), [&](const task::Turn& turn) {
-      const Topic& topic = topics[turn.task];
-      const bool is_brief = !topic.calls && versions_.subjects.at(topic.subject).is_shown;
-      const auto work =
-          is_brief ? std::min(turn.work.value_or(kWorkIfShown), kWorkIfShown) : turn.work;
-      Reply reply = compare_({topic, work, paused[turn.task]}, turn.deadline);
-      if (is_brief) reply.row.usage.lack = task::Lack::nothing;
-      Row& row = all[turn.task];
-      if (row.usage.lack == task::Lack::nothing) reporter_->ended();
-      row = std::move(reply.row);
-      // A checkpoint finds a reply by its request, so that must not depend on the clock.
-      if (reply.is_final || job_ == nullptr) paused[turn.task] = std::move(reply.paused);
-      show_limits(row.method.options);
-      on_row_(topics[turn.task], row);
-      spent += row.usage.work;
-      return row.usage;
-    });
+    if (topics.empty()) return {};
+    auto [all, spent] = in_turns(topics, task::Scheduler(budget, end, compare_.workers()));
     if (part < 1)
-      left_.spend(std::min(spent.load(), budget.work().value_or(0)));
+      left_.spend(std::min(spent, budget.work().value_or(0)));
     else
       left_ = settings_.how.budget;
-    return all;
+    return std::move(all);
   }
 
   /// A pair that another rank has compared is made again.
@@ -97,6 +80,7 @@ class Comparer : public Comparisons {
   struct Request {
     Topic topic{};
     std::optional<task::Work> work{};
+    task::Work most_lowering = 0;
     Row paused{};
   };
   struct Reply {
@@ -104,6 +88,44 @@ class Comparer : public Comparisons {
     Row paused{};  // has the cases before the first that was stopped; the next turn goes on from it
     bool is_final = false;
   };
+
+  /// Returns the rows, and the work of their searches.
+  std::pair<std::vector<Row>, task::Work> in_turns(const std::vector<Topic>& topics,
+                                                   task::Scheduler scheduler) {
+    std::vector<Row> all(topics.size()), paused(topics.size());
+    std::vector<task::Work> spent(topics.size());
+    allowance_.begin_pass(topics.size());
+    reporter_.emplace(settings_.on_progress, all.size());
+    scheduler.in_shares(task::all_tasks(all.size()), [&](const task::Turn& turn) {
+      Row& row = all[turn.task];
+      const bool is_first = row.usage.lack == task::Lack::nothing;
+      // A further turn would get a share that depends on the dropped rows.
+      if (allowance_.admitted() <= (is_first ? turn.task : all.size() - 1)) return task::Usage{};
+      const Topic& topic = topics[turn.task];
+      const bool is_brief = !topic.calls && versions_.subjects.at(topic.subject).is_shown;
+      const auto work =
+          is_brief ? std::min(turn.work.value_or(kWorkIfShown), kWorkIfShown) : turn.work;
+      Reply reply =
+          compare_({topic, work, allowance_.most_of_row(), paused[turn.task]}, turn.deadline);
+      if (is_brief) reply.row.usage.lack = task::Lack::nothing;
+      if (is_first) reporter_->ended();
+      row = std::move(reply.row);
+      // A checkpoint finds a reply by its request, so that must not depend on the clock.
+      if (reply.is_final || job_ == nullptr) paused[turn.task] = std::move(reply.paused);
+      show_limits(row.method.options);
+      on_row_(topic, row);
+      allowance_.spend(turn.task, row.lowering);
+      spent[turn.task] += row.usage.work;
+      return row.usage;
+    });
+    spent.resize(allowance_.admitted());
+    for (std::size_t n = spent.size(); n < all.size(); ++n) {
+      const Subject& subject = subject_of(topics[n]);
+      all[n] = {{.entry = subject.name, .where = subject.where, .reasons = subject.reasons}};
+      if (!subject.cases.empty() || subject.reasons.empty()) all[n].method.add_reason(kNotAdmitted);
+    }
+    return {std::move(all), std::reduce(spent.begin(), spent.end())};
+  }
 
   const Subject& subject_of(const Topic& topic) {
     if (!topic.calls) return versions_.subjects.at(topic.subject);
@@ -122,7 +144,7 @@ class Comparer : public Comparisons {
     if (is_lemma)
       how.budget.work_share = std::min(kWorkOfLemma, request.work.value_or(4 * kWorkOfLemma) / 4);
     Reply reply{.paused = request.paused};
-    reply.row = row_of(request.topic, how, end, reply.paused);
+    reply.row = row_of(request, how, end, reply.paused);
     if (reply.row.is_refuted) reply.row.method.add_reason(task::kRefutedProof);
     for (Row::Witness& witness : reply.row.witnesses) witness.topic = request.topic;
     task::Lack& lack = reply.row.usage.lack;
@@ -157,7 +179,8 @@ class Comparer : public Comparisons {
     return with_second_opinion(std::move(found), pair, given.task_on(pair.before), context);
   }
 
-  Row row_of(const Topic& topic, task::Settings how, task::Deadline deadline, Row& paused) {
+  Row row_of(const Request& request, task::Settings how, task::Deadline deadline, Row& paused) {
+    const Topic& topic = request.topic;
     const Subject& subject = subject_of(topic);
     const Context context{settings_, subject.role == Subject::Role::lemma ? nullptr : jvms_.get(),
                           *reporter_};
@@ -169,6 +192,10 @@ class Comparer : public Comparisons {
       const PairMaker& make = subject.cases[row.cases];
       if (how.budget.until(&make == subject.cases.data() ? std::nullopt : deadline).is_expired()) {
         row.method.add_reason("--timeout or an interrupt came before all cases were compared");
+        break;
+      }
+      if (row.lowering >= request.most_lowering) {
+        row.method.add_reason("--max-work ran out before all cases were compared");
         break;
       }
       if (row.usage.lack == task::Lack::nothing) paused = row;
@@ -195,7 +222,8 @@ class Comparer : public Comparisons {
     const PairMaker& make = subject.cases[row.cases];
     PairSupply::Shared pair;
     const auto lowering = [&](const lower::Demand& demand) -> PairSupply::Made {
-      auto made = make({demand.budget.deadline, demand.extent, pair.get()});
+      auto made = make({demand.budget.deadline, demand.extent, pair.get(),
+                        [&](task::Work work) { row.lowering += work; }});
       if (!made) return Failure{made.error()};
       return pair = std::make_shared<const Pair>(std::move(made).value());
     };
@@ -293,6 +321,7 @@ class Comparer : public Comparisons {
   OnRow on_row_;
   task::Deadline deadline_;
   task::Budget left_ = settings_.how.budget;
+  Allowance allowance_{settings_.how.budget.max_work};
   std::unique_ptr<Jvms> jvms_;
   std::optional<task::Reporter> reporter_{std::in_place, task::OnProgress(), 0};
   std::mutex mutex_{};  // for the next two

@@ -38,6 +38,7 @@ struct Row {
   assumptions::Used grounds{};
   std::set<std::string> unknown{};
   task::Usage usage{};       // of its last turn
+  task::Work lowering = 0;   // of its pairs, which is not part of that
   std::size_t cases = 0;     // that it covers
   bool needs_calls = false;  // the call sequences of its class stand in for it
   std::optional<Error> error{};

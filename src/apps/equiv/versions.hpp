@@ -98,6 +98,8 @@ struct PairWish {
   task::Deadline deadline{};
   lower::Extent extent{};
   const Pair* smaller = nullptr;  // of the same maker; its analysis of the classes is used again
+  /// Gets the cost of each analysis and lowering, estimated from its size.
+  std::function<void(task::Work)> on_work = [](task::Work) {};
 };
 
 /// Makes a pair. Unless it is one of usage, the error is a reason for the findings. Any thread may call it.
@@ -119,6 +121,7 @@ struct Subject {
     lemma  // it was edited, and matters only through its callers; it has no row
   };
   Role role = Role::edited;
+  std::size_t distance = 0;                       // in calls, to the nearest changed method
   std::optional<classfile::MemberName> method{};  // of Java
   bool is_shown =
       false;  // calls show a difference, so it needs only a brief exploration; only rank 0 knows

@@ -97,10 +97,13 @@ class Outward {
     std::erase_if(rows_, [&](const auto& row) { return subjects_[row.first].role == Role::lemma; });
   }
 
+  /// The nearest come first, since a limit may leave out the last.
   [[nodiscard]] std::vector<Topic> open_from(Role least) const {
     std::vector<Topic> all;
     for (std::size_t n = 0; n < subjects_.size(); ++n)
       if (!rows_.contains(n) && subjects_[n].role >= least) all.push_back({n});
+    std::ranges::stable_sort(all, {},
+                             [&](const Topic& t) { return subjects_[t.subject].distance; });
     return all;
   }
 

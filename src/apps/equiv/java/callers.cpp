@@ -2,8 +2,7 @@
 #include "callers.hpp"
 
 #include <algorithm>
-#include <map>
-#include <vector>
+#include <deque>
 
 #include <heapsum/classfile/bytecode.hpp>
 
@@ -24,8 +23,9 @@ class Spread {
   Affected all() && {
     for (const MemberName& m : changed_) reach(m);
     while (!pending_.empty()) {
-      const MemberName m = std::move(pending_.back());
-      pending_.pop_back();
+      const MemberName m = std::move(pending_.front());
+      pending_.pop_front();
+      distance_ = found_.distances.at(m) + 1;
       for (const Side side : {Side::before, Side::after})
         if (const auto place = files_[side].place_of(m))
           m.name == "<clinit>" ? add_users(*files_[side].calls, *place)
@@ -36,7 +36,9 @@ class Spread {
 
  private:
   void reach(const MemberName& m) {
-    if (!how_.proved.contains(m) && found_.methods.insert(m).second) pending_.push_back(m);
+    if (how_.proved.contains(m) || !found_.methods.insert(m).second) return;
+    found_.distances[m] = distance_;
+    pending_.push_back(m);
   }
 
   /// An affected initializer affects each user of its class, so it gets a closer look.
@@ -78,7 +80,8 @@ class Spread {
   const std::set<MemberName>& changed_;
   const ClassFiles& files_;
   const Spreading& how_;
-  std::vector<MemberName> pending_{};
+  std::deque<MemberName> pending_{};
+  std::size_t distance_ = 0;  // of the methods that are reached now
   std::set<const classfile::Method*> seen_{};
   Affected found_{};
 };

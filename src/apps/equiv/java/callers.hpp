@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 
@@ -12,7 +13,8 @@ namespace heapsum::equiv {
 
 struct Affected {
   std::set<MemberName> methods{};
-  std::set<MemberName> called{};  // those of them that some instruction may call
+  std::map<MemberName, std::size_t> distances{};  // of each, in calls
+  std::set<MemberName> called{};                  // those of them that some instruction may call
   std::set<MemberName>
       of_lambdas{};  // the targets of lambdas and method references that may run one of them
   bool is_called_back = false;  // code outside the versions may call one of them

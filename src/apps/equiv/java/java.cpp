@@ -351,6 +351,7 @@ class JavaVersions : public Versions {
   void add_subject(const MemberName& method) {
     Subject subject{shown_method(files_, method), place_of(two_ ? two_->after : method)};
     subject.method = method;
+    if (affected_.distances.contains(method)) subject.distance = affected_.distances.at(method);
     if (!edits_.contains(method))
       subject.role =
           merged_.changed.contains(method) ? Subject::Role::lockstep : Subject::Role::caller;

@@ -21,6 +21,14 @@ namespace {
 constexpr const char* kStoppedAnalysis =
     "--timeout or an interrupt stopped the analysis of the classes";
 
+constexpr task::Work kWorkOfLowering = 10'000, kWorkOfExpression = 3;
+
+/// The points-to analysis is quadratic, up to the size at which it leaves classes out.
+task::Work work_of_facts(std::size_t classes) {
+  const task::Work analysed = std::min<task::Work>(classes, 1500);
+  return analysed * (300 + 4 * analysed);
+}
+
 std::string entry_text(const MemberName& m) {
   return fmt::format("{}.{}{}", classfile::java_name(m.owner), m.name, m.descriptor);
 }
@@ -61,6 +69,7 @@ class PairBuilder {
   PairBuilder(const MergedClasses& merged, const JavaEntry& entry, const PairWish& wish)
       : merged_(merged),
         entry_(entry),
+        on_work_(wish.on_work),
         demand_{merged.wanted.budget.until(wish.deadline), wish.extent},
         now_(wish.smaller == nullptr ? nullptr : wish.smaller->java->owner),
         folder_(now_ ? now_->folder
@@ -148,11 +157,17 @@ class PairBuilder {
     start.has_lawful_elements = merged_.wanted.has_lawful_elements;
     start.named_classes = merged_.wanted.named_classes;
     start.implementations = merged_.wanted.implementations;
-    if (!now_->facts) now_->facts.emplace(now_->classes, seeds(entry), entry.name, demand_.budget);
+    if (!now_->facts) {
+      const std::vector<std::string> analysed = seeds(entry);
+      on_work_(work_of_facts(analysed.size()));
+      now_->facts.emplace(now_->classes, analysed, entry.name, demand_.budget);
+    }
     if (now_->facts->has_given_up()) return Error{kStoppedAnalysis};
     start.facts = &*now_->facts;
     ++now_->count;
     auto lowered = lower::lower_with_origins(now_->classes, start, demand_);
+    on_work_(kWorkOfLowering +
+             (lowered ? kWorkOfExpression * lowered.value().lowered.program.exprs.size() : 0));
     if (!lowered)
       return fails_by_options(start) ? Error{lowered.error(), true} : as_reason(lowered.error());
     now_->origins = lowered.value().origins;
@@ -496,6 +511,7 @@ class PairBuilder {
 
   const MergedClasses& merged_;
   const JavaEntry& entry_;
+  std::function<void(task::Work)> on_work_;
   lower::Demand demand_;
   std::shared_ptr<Lowering> now_;
   std::string folder_;
