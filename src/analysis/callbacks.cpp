@@ -188,7 +188,7 @@ const std::vector<Target>& Callbacks::evident(const Point& at) {
   const std::size_t words =
       hooks.empty() ? std::size_t{may_run_lambda ? 1U : 0U} : at.operand_types().size();
   std::unordered_set<const void*> seen;  // callbacks, and lists of them
-  const auto add = [&](const std::vector<const Callback*>& callbacks, ObjectTrace& trace) {
+  const auto add = [&](const std::vector<const Callback*>& callbacks) {
     if (!seen.insert(&callbacks).second) return;
     for (const Callback* one : callbacks) {
       const bool is_possible =
@@ -200,20 +200,20 @@ const std::vector<Target>& Callbacks::evident(const Point& at) {
       const bool is_returned = is_call(at.op()) && one->name == at.called().name;
       if (!is_returned && one->target.to.method != nullptr &&
           is_among(one->name, "*terator *Set values"))
-        trace.add_view(one->target.to);
+        trace_.add_view(one->target.to);
     }
   };
   for (std::size_t word = 0; word < words; ++word) {
     if (is_inert(at.operand_types()[word])) continue;
     const Passing passing = passing_of(at, word);
     Evident& by_object = by_passing_[passing];
-    ObjectTrace trace(code_);
-    trace.add_operand(at, word);
+    trace_.restart();
+    trace_.add_operand(at, word);
     for (std::size_t before = ~std::size_t{0}; std::exchange(before, found.size()) != found.size();)
-      for (const TracedObject& object : trace.run(kMostTraced)) {
+      for (const TracedObject& object : trace_.run(kMostTraced)) {
         const auto [callbacks, is_first] = by_object.try_emplace(object);
         if (is_first) callbacks->second = evident_of(passing, object);
-        add(callbacks->second, trace);
+        add(callbacks->second);
       }
   }
   return found;

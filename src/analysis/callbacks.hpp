@@ -76,6 +76,7 @@ class Callbacks {
   std::vector<const Callback*> evident_of(const Passing& passing, const TracedObject& object);
 
   Code& code_;
+  ObjectTrace trace_{code_};
   std::optional<std::vector<Callback>> all_{};
   std::unordered_map<const classfile::Method*, Hooks> hooks_{};
   std::unordered_map<const void*, std::vector<Callback>> by_object_{};

@@ -11,35 +11,43 @@ using classfile::kObject;
 using classfile::Opcode;
 
 std::vector<TracedObject> ObjectTrace::run(std::size_t most) {
-  while (most > 0 && !waiting_.empty()) {
-    const Value value = waiting_.front();
-    waiting_.pop_front();
-    if (!value.calls.empty()) {
-      take_first_call(value);
-    } else if (value.def != kUnknownDef &&
-               is_new(value.in.method, value.def, value.view, value.has_only_contents)) {
-      visit(value);
-      --most;
+  std::vector<TracedObject> all = std::exchange(found_, {});
+  for (; most > 0 && !waiting_.empty(); --most, waiting_.pop_front()) {
+    Node& node = *waiting_.front();
+    if (!std::exchange(node.is_visited, true)) {
+      visited_ = &node;
+      visit(node.value);
+      visited_ = nullptr;
+      node.objects = std::exchange(found_, {});
     }
+    all.insert(all.end(), node.objects.begin(), node.objects.end());
+    for (Node* next : node.next) meet(*next);
   }
-  return std::exchange(found_, {});
+  return all;
 }
 
-void ObjectTrace::take_first_call(Value value) {
-  const Point& call = value.calls.front();
-  value.calls = value.calls.subspan(1);
-  if (!value.calls.empty()) waiting_.push_front(value);
-  const auto word = static_cast<std::size_t>(-1 - value.def);
-  const bool passes_arguments = is_call(call.op()) ? !code_.is_jdks(call.called().owner.name)
-                                                   : value.in.method->name != "<init>";
-  if (!passes_arguments || word >= code_.operands(call).size()) return;
-  const auto& defs = code_.operands(call)[word].defs;
-  for (auto def = defs.rbegin(); def != defs.rend(); ++def)
-    waiting_.push_front({call.in, *def, value.view});
+void ObjectTrace::restart() {
+  ++trace_;
+  waiting_.clear();
+  found_.clear();
 }
 
-bool ObjectTrace::is_new(const void* node, Def def, View view, bool has_only_contents) {
-  return seen_.emplace(node, def, view.as, view.has_only_elements, has_only_contents).second;
+void ObjectTrace::meet(Node& node) {
+  if (std::exchange(node.trace, trace_) != trace_) waiting_.push_back(&node);
+}
+
+void ObjectTrace::follow(const Value& value) {
+  if (value.def == kUnknownDef) return;
+  const View view = value.view;
+  Node& node = nodes_
+                   .try_emplace({value.in.method, value.def, view.as, view.has_only_elements,
+                                 value.has_only_contents},
+                                Node{value})
+                   .first->second;
+  if (visited_ != nullptr)
+    visited_->next.push_back(&node);
+  else
+    meet(node);
 }
 
 void ObjectTrace::follow_operand(const Point& at, std::size_t word, View view) {
@@ -49,13 +57,13 @@ void ObjectTrace::follow_operand(const Point& at, std::size_t word, View view) {
 
 void ObjectTrace::follow_result(const MethodPlace& method, View view) {
   const auto& type = method.method->type->returns;
-  if (!type || is_inert(*type) || !is_new(method.method, kUnknownDef, view)) return;
+  if (!type || is_inert(*type)) return;
   for (const Point& at : points_of(method))
     if (at.op() == Opcode::areturn) follow_operand(at, 0, view);
 }
 
 void ObjectTrace::follow_field(const classfile::Field& field, View view) {
-  if (is_inert(field.type) || !is_new(&field, kUnknownDef, view)) return;
+  if (is_inert(field.type)) return;
   if (const auto type = classfile::Signatures(field.signature.value_or("")).whole())
     add_declared(*type);
   for (const Point& at : code_.accesses(field))
@@ -150,8 +158,9 @@ void ObjectTrace::visit_parameter(const Value& value) {
     if (const auto type = signature.next(); type && slot == word) add_declared(*type);
     slot += m.type->parameters[n].slots();
   }
-  if (const std::vector<Point>& calls = code_.calls(m); !calls.empty())
-    follow({value.in, value.def, value.view, false, calls});
+  for (const Point& call : code_.calls(m))
+    if (is_call(call.op()) ? !code_.is_jdks(call.called().owner.name) : m.name != "<init>")
+      follow_operand(call, word, value.view);
 }
 
 void ObjectTrace::visit_call(const Point& call, View view) {

@@ -6,7 +6,7 @@
 #pragma once
 
 #include <deque>
-#include <span>
+#include <map>
 #include <tuple>
 
 #include <heapsum/analysis/code.hpp>
@@ -38,7 +38,10 @@ class ObjectTrace {
   /// Adds what the code puts into the value.
   void add_contents(const MethodPlace& in, Def def) { follow({in, def, {}, true}); }
 
-  /// Visits at most so many further definitions, the nearest first. Returns the objects that are new since the last call.
+  /// Begins another trace. It costs little where it meets the definitions of earlier ones.
+  void restart();
+
+  /// Visits at most so many further definitions, the nearest first. Returns their objects; one may occur twice.
   std::vector<TracedObject> run(std::size_t most = ~std::size_t{0});
 
  private:
@@ -52,28 +55,35 @@ class ObjectTrace {
     Def def;
     View view;
     bool has_only_contents = false;
-    /// If there are some, it stands for their arguments to the parameter `def`. A helper has thousands, and a trace gets to few.
-    std::span<const Point> calls{};
+  };
+  /// A value, and what its visit has led to.
+  struct Node {
+    Value value;
+    bool is_visited = false;
+    std::vector<Node*> next{};
+    std::vector<TracedObject> objects{};
+    std::size_t trace = 0;  // the last that met it
   };
 
-  void follow(const Value& value) { waiting_.push_back(value); }
+  void follow(const Value& value);
+  void meet(Node& node);
   void follow_operand(const Point& at, std::size_t word, View view);
   void follow_result(const MethodPlace& method, View view);
   void follow_field(const classfile::Field& field, View view);
   void follow_arguments(const Point& call, std::size_t first, View view);
   void add_declared(const classfile::GenericType& type);
-  void take_first_call(Value value);
   void visit(const Value& value);
   void visit_contents(const Value& value);
   void visit_parameter(const Value& value);
   void visit_call(const Point& call, View view);
   void visit_function(const Function& function, View view);
   bool may_run_jdk(const Point& call);
-  bool is_new(const void* node, Def def, View view, bool has_only_contents = false);
 
   Code& code_;
-  std::deque<Value> waiting_{};
-  std::set<std::tuple<const void*, Def, std::string_view, bool, bool>> seen_{};
+  std::map<std::tuple<const void*, Def, std::string_view, bool, bool>, Node> nodes_{};
+  Node* visited_ = nullptr;  // now
+  std::size_t trace_ = 1;
+  std::deque<Node*> waiting_{};
   std::vector<TracedObject> found_{};
 };
 

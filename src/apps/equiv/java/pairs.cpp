@@ -26,7 +26,7 @@ constexpr task::Work kWorkOfLowering = 10'000, kWorkOfExpression = 3;
 /// The points-to analysis is quadratic, up to the size at which it leaves classes out.
 task::Work work_of_facts(std::size_t classes) {
   const task::Work analysed = std::min<task::Work>(classes, 1500);
-  return analysed * (300 + 4 * analysed);
+  return analysed * (300 + 5 * analysed);
 }
 
 std::string entry_text(const MemberName& m) {
