@@ -327,6 +327,21 @@ TEST(Equiv, OfTwoJarsOnlyTheChangedMethodsAndTheirCallersAreExplored) {
   EXPECT_EQ(verdicts(compared(folder.path("old.jar"), folder.path("new.jar"))), wanted);
 }
 
+TEST(Equiv, TheLowestBoundsShowADifferenceBehindManyPaths) {
+  HS_NEEDS_JDK();
+  const ScratchFolder before, after;
+  const auto source = [](const std::string& result) {
+    return "class Chain { Chain next; int v; static int count(Chain c) { int n = 0, k = 0;"
+           " for (; c != null; c = c.next) { k++; if ((c.v & 1) != 0) n++;"
+           " if ((c.v & 2) != 0) n++; if ((c.v & 4) != 0) n++; if ((c.v & 8) != 0) n++; }"
+           " return k == 1 && n == 4 ? " +
+           result + " : n; } }";
+  };
+  const Json found = compared(before.write("Chain.java", source("n + 0")),
+                              after.write("Chain.java", source("n + 1")), {"--max-work", "200000"});
+  EXPECT_EQ(found["verdict"], "different");
+}
+
 TEST(EquivEdits, TheLimitOnWorkLeavesOutTheFarthestCallersForEveryNumberOfJobs) {
   HS_NEEDS_JDK();
   constexpr int kFar = 600;
