@@ -27,8 +27,6 @@ constexpr task::Work kWorkIfShown = 300'000;
 /// Beyond so many instructions, further rounds usually cost more than lowering all code.
 constexpr std::size_t kLargestExtent = 3 * lower::kFirstInstructions;
 
-constexpr const char* kNotAdmitted = "--max-work ran out before its code was lowered";
-
 using PairSupply = lower::CodeSupply<Pair, Error>;
 
 class Comparer : public Comparisons {
@@ -81,6 +79,7 @@ class Comparer : public Comparisons {
     Topic topic{};
     std::optional<task::Work> work{};
     task::Work most_lowering = 0;
+    bool needs_one_case = false;  // whatever that costs
     Row paused{};
   };
   struct Reply {
@@ -105,8 +104,13 @@ class Comparer : public Comparisons {
       const bool is_brief = !topic.calls && versions_.subjects.at(topic.subject).is_shown;
       const auto work =
           is_brief ? std::min(turn.work.value_or(kWorkIfShown), kWorkIfShown) : turn.work;
+      // A private edit has no row, so its nearest caller stands in for it.
+      const bool needs_one_case =
+          role_of(topic) == Subject::Role::edited ||
+          (turn.task == 0 && !has_rows_ && role_of(topic) != Subject::Role::lemma);
       Reply reply =
-          compare_({topic, work, allowance_.most_of_row(), paused[turn.task]}, turn.deadline);
+          compare_({topic, work, allowance_.most_of_row(), needs_one_case, paused[turn.task]},
+                   turn.deadline);
       if (is_brief) reply.row.usage.lack = task::Lack::nothing;
       if (is_first) reporter_->ended();
       row = std::move(reply.row);
@@ -118,13 +122,18 @@ class Comparer : public Comparisons {
       spent[turn.task] += row.usage.work;
       return row.usage;
     });
+    for (const Topic& topic : topics) has_rows_ |= role_of(topic) != Subject::Role::lemma;
     spent.resize(allowance_.admitted());
     for (std::size_t n = spent.size(); n < all.size(); ++n) {
       const Subject& subject = subject_of(topics[n]);
       all[n] = {{.entry = subject.name, .where = subject.where, .reasons = subject.reasons}};
-      if (!subject.cases.empty() || subject.reasons.empty()) all[n].method.add_reason(kNotAdmitted);
+      if (!subject.cases.empty() || subject.reasons.empty()) all[n].method.add_reason(kNotLowered);
     }
     return {std::move(all), std::reduce(spent.begin(), spent.end())};
+  }
+
+  [[nodiscard]] Subject::Role role_of(const Topic& topic) const {
+    return topic.calls ? Subject::Role::caller : versions_.subjects.at(topic.subject).role;
   }
 
   const Subject& subject_of(const Topic& topic) {
@@ -199,7 +208,7 @@ class Comparer : public Comparisons {
         break;
       }
       if (row.usage.lack == task::Lack::nothing) paused = row;
-      compare_case(row, topic, {how, deadline}, context);
+      compare_case(row, request, {how, deadline}, context);
       paused.extent = row.extent;
       const auto& differences = row.method.differences;
       if (row.error || row.needs_calls) return row;
@@ -217,13 +226,17 @@ class Comparer : public Comparisons {
   }
 
   /// Compares the row's next case.
-  void compare_case(Row& row, const Topic& topic, task::Rung given, const Context& context) {
+  void compare_case(Row& row, const Request& request, task::Rung given, const Context& context) {
+    const Topic& topic = request.topic;
     const Subject& subject = subject_of(topic);
     const PairMaker& make = subject.cases[row.cases];
     PairSupply::Shared pair;
     const auto lowering = [&](const lower::Demand& demand) -> PairSupply::Made {
-      auto made = make({demand.budget.deadline, demand.extent, pair.get(),
-                        [&](task::Work work) { row.lowering += work; }});
+      PairWish wish{demand.budget.deadline, demand.extent, pair.get(),
+                    [&](task::Work work) { row.lowering += work; }};
+      if (!request.needs_one_case || row.cases > 0)
+        wish.most_work = request.most_lowering - std::min(request.most_lowering, row.lowering);
+      auto made = make(wish);
       if (!made) return Failure{made.error()};
       return pair = std::make_shared<const Pair>(std::move(made).value());
     };
@@ -322,6 +335,7 @@ class Comparer : public Comparisons {
   task::Deadline deadline_;
   task::Budget left_ = settings_.how.budget;
   Allowance allowance_{settings_.how.budget.max_work};
+  bool has_rows_ = false;  // of an earlier pass, beside lemmas
   std::unique_ptr<Jvms> jvms_;
   std::optional<task::Reporter> reporter_{std::in_place, task::OnProgress(), 0};
   std::mutex mutex_{};  // for the next two

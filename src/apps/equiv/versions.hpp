@@ -94,12 +94,15 @@ struct PrivateState {
   std::set<std::string> of_input{};
 };
 
+inline constexpr const char* kNotLowered = "--max-work ran out before its code was lowered";
+
 struct PairWish {
   task::Deadline deadline{};
   lower::Extent extent{};
   const Pair* smaller = nullptr;  // of the same maker; its analysis of the classes is used again
   /// Gets the cost of each analysis and lowering, estimated from its size.
   std::function<void(task::Work)> on_work = [](task::Work) {};
+  std::optional<task::Work> most_work{};  // there is no pair if its analysis may cost more
 };
 
 /// Makes a pair. Unless it is one of usage, the error is a reason for the findings. Any thread may call it.

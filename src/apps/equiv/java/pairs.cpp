@@ -21,12 +21,12 @@ namespace {
 constexpr const char* kStoppedAnalysis =
     "--timeout or an interrupt stopped the analysis of the classes";
 
-constexpr task::Work kWorkOfLowering = 10'000, kWorkOfExpression = 3;
+constexpr task::Work kWorkOfLowering = 10'000, kWorkOfClass = 300, kWorkOfExpression = 3;
 
 /// The points-to analysis is quadratic, up to the size at which it leaves classes out.
 task::Work work_of_facts(std::size_t classes) {
   const task::Work analysed = std::min<task::Work>(classes, 1500);
-  return analysed * (300 + 5 * analysed);
+  return 5 * analysed * analysed;
 }
 
 std::string entry_text(const MemberName& m) {
@@ -69,7 +69,7 @@ class PairBuilder {
   PairBuilder(const MergedClasses& merged, const JavaEntry& entry, const PairWish& wish)
       : merged_(merged),
         entry_(entry),
-        on_work_(wish.on_work),
+        wish_(wish),
         demand_{merged.wanted.budget.until(wish.deadline), wish.extent},
         now_(wish.smaller == nullptr ? nullptr : wish.smaller->java->owner),
         folder_(now_ ? now_->folder
@@ -159,15 +159,19 @@ class PairBuilder {
     start.implementations = merged_.wanted.implementations;
     if (!now_->facts) {
       const std::vector<std::string> analysed = seeds(entry);
-      on_work_(work_of_facts(analysed.size()));
+      wish_.on_work(kWorkOfClass * analysed.size());
+      // The facts of the fields that lowering asks for can cost twice as much again.
+      if (wish_.most_work && 3 * work_of_facts(analysed.size()) > *wish_.most_work)
+        return Error{kNotLowered};
+      wish_.on_work(work_of_facts(analysed.size()));
       now_->facts.emplace(now_->classes, analysed, entry.name, demand_.budget);
     }
     if (now_->facts->has_given_up()) return Error{kStoppedAnalysis};
     start.facts = &*now_->facts;
     ++now_->count;
     auto lowered = lower::lower_with_origins(now_->classes, start, demand_);
-    on_work_(kWorkOfLowering +
-             (lowered ? kWorkOfExpression * lowered.value().lowered.program.exprs.size() : 0));
+    wish_.on_work(kWorkOfLowering +
+                  (lowered ? kWorkOfExpression * lowered.value().lowered.program.exprs.size() : 0));
     if (!lowered)
       return fails_by_options(start) ? Error{lowered.error(), true} : as_reason(lowered.error());
     now_->origins = lowered.value().origins;
@@ -511,7 +515,7 @@ class PairBuilder {
 
   const MergedClasses& merged_;
   const JavaEntry& entry_;
-  std::function<void(task::Work)> on_work_;
+  const PairWish& wish_;
   lower::Demand demand_;
   std::shared_ptr<Lowering> now_;
   std::string folder_;
