@@ -11,18 +11,43 @@ using classfile::kObject;
 using classfile::Opcode;
 
 std::vector<TracedObject> ObjectTrace::run(std::size_t most) {
-  for (; most > 0 && !waiting_.empty(); --most, waiting_.pop_front()) visit(waiting_.front());
-  return std::exchange(found_, {});
+  std::vector<TracedObject> all = std::exchange(found_, {});
+  for (; most > 0 && !waiting_.empty(); --most, waiting_.pop_front()) {
+    Node& node = *waiting_.front();
+    if (!std::exchange(node.is_visited, true)) {
+      visited_ = &node;
+      visit(node.value);
+      visited_ = nullptr;
+      node.objects = std::exchange(found_, {});
+    }
+    all.insert(all.end(), node.objects.begin(), node.objects.end());
+    for (Node* next : node.next) meet(*next);
+  }
+  return all;
 }
 
-bool ObjectTrace::is_new(const void* node, Def def, View view, bool has_only_contents) {
-  return seen_.emplace(node, def, view.as, view.has_only_elements, has_only_contents).second;
+void ObjectTrace::restart() {
+  ++trace_;
+  waiting_.clear();
+  found_.clear();
+}
+
+void ObjectTrace::meet(Node& node) {
+  if (std::exchange(node.trace, trace_) != trace_) waiting_.push_back(&node);
 }
 
 void ObjectTrace::follow(const Value& value) {
-  if (value.def != kUnknownDef &&
-      is_new(value.in.method, value.def, value.view, value.has_only_contents))
-    waiting_.push_back(value);
+  if (value.def == kUnknownDef) return;
+  const View view = value.view;
+  Node& node = nodes_
+                   .try_emplace({value.in.method, value.def, view.as, view.has_only_elements,
+                                 value.has_only_contents},
+                                Node{value})
+                   .first->second;
+  if (visited_ != nullptr)
+    visited_->next.push_back(&node);
+  else
+    meet(node);
 }
 
 void ObjectTrace::follow_operand(const Point& at, std::size_t word, View view) {
@@ -32,13 +57,13 @@ void ObjectTrace::follow_operand(const Point& at, std::size_t word, View view) {
 
 void ObjectTrace::follow_result(const MethodPlace& method, View view) {
   const auto& type = method.method->type->returns;
-  if (!type || is_inert(*type) || !is_new(method.method, kUnknownDef, view)) return;
+  if (!type || is_inert(*type)) return;
   for (const Point& at : points_of(method))
     if (at.op() == Opcode::areturn) follow_operand(at, 0, view);
 }
 
 void ObjectTrace::follow_field(const classfile::Field& field, View view) {
-  if (is_inert(field.type) || !is_new(&field, kUnknownDef, view)) return;
+  if (is_inert(field.type)) return;
   if (const auto type = classfile::Signatures(field.signature.value_or("")).whole())
     add_declared(*type);
   for (const Point& at : code_.accesses(field))

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <deque>
+#include <map>
 #include <tuple>
 
 #include <heapsum/analysis/code.hpp>
@@ -18,6 +19,8 @@ struct TracedObject {
   const Function* function = nullptr;
   bool is_allocated = false;  // otherwise `of` is a declared type
   std::string_view as{};      // the type by which its holder knows it; empty: it has no holder
+  // NOLINTNEXTLINE(readability-implicit-bool-conversion): it is in the generated comparison
+  auto operator<=>(const TracedObject&) const = default;
 };
 
 class ObjectTrace {
@@ -35,7 +38,10 @@ class ObjectTrace {
   /// Adds what the code puts into the value.
   void add_contents(const MethodPlace& in, Def def) { follow({in, def, {}, true}); }
 
-  /// Visits at most so many further definitions, the nearest first. Returns the objects that are new since the last call.
+  /// Begins another trace. It costs little where it meets the definitions of earlier ones.
+  void restart();
+
+  /// Visits at most so many further definitions, the nearest first. Returns their objects; one may occur twice.
   std::vector<TracedObject> run(std::size_t most = ~std::size_t{0});
 
  private:
@@ -50,8 +56,17 @@ class ObjectTrace {
     View view;
     bool has_only_contents = false;
   };
+  /// A value, and what its visit has led to.
+  struct Node {
+    Value value;
+    bool is_visited = false;
+    std::vector<Node*> next{};
+    std::vector<TracedObject> objects{};
+    std::size_t trace = 0;  // the last that met it
+  };
 
   void follow(const Value& value);
+  void meet(Node& node);
   void follow_operand(const Point& at, std::size_t word, View view);
   void follow_result(const MethodPlace& method, View view);
   void follow_field(const classfile::Field& field, View view);
@@ -63,11 +78,12 @@ class ObjectTrace {
   void visit_call(const Point& call, View view);
   void visit_function(const Function& function, View view);
   bool may_run_jdk(const Point& call);
-  bool is_new(const void* node, Def def, View view, bool has_only_contents = false);
 
   Code& code_;
-  std::deque<Value> waiting_{};
-  std::set<std::tuple<const void*, Def, std::string_view, bool, bool>> seen_{};
+  std::map<std::tuple<const void*, Def, std::string_view, bool, bool>, Node> nodes_{};
+  Node* visited_ = nullptr;  // now
+  std::size_t trace_ = 1;
+  std::deque<Node*> waiting_{};
   std::vector<TracedObject> found_{};
 };
 

@@ -2,9 +2,9 @@
 #include "rows.hpp"
 
 #include <algorithm>
-#include <atomic>
 #include <map>
 #include <mutex>
+#include <numeric>
 
 #include <fmt/format.h>
 
@@ -13,6 +13,7 @@
 #include <heapsum/task/ladder.hpp>
 #include <heapsum/task/samples.hpp>
 
+#include "allowance.hpp"
 #include "attempt.hpp"
 #include "java/second_opinion.hpp"
 
@@ -52,33 +53,13 @@ class Comparer : public Comparisons {
     if (end)
       *end -= std::chrono::duration_cast<task::Clock::duration>((*end - task::Clock::now()) *
                                                                 (1 - part));
-    std::vector<Row> all(topics.size()), paused(topics.size());
-    if (all.empty()) return all;
-    std::atomic<task::Work> spent = 0;
-    reporter_.emplace(settings_.on_progress, all.size());
-    task::Scheduler scheduler(budget, end, compare_.workers());
-    scheduler.in_shares(task::all_tasks(all.size()), [&](const task::Turn& turn) {
-      const Topic& topic = topics[turn.task];
-      const bool is_brief = !topic.calls && versions_.subjects.at(topic.subject).is_shown;
-      const auto work =
-          is_brief ? std::min(turn.work.value_or(kWorkIfShown), kWorkIfShown) : turn.work;
-      Reply reply = compare_({topic, work, paused[turn.task]}, turn.deadline);
-      if (is_brief) reply.row.usage.lack = task::Lack::nothing;
-      Row& row = all[turn.task];
-      if (row.usage.lack == task::Lack::nothing) reporter_->ended();
-      row = std::move(reply.row);
-      // A checkpoint finds a reply by its request, so that must not depend on the clock.
-      if (reply.is_final || job_ == nullptr) paused[turn.task] = std::move(reply.paused);
-      show_limits(row.method.options);
-      on_row_(topics[turn.task], row);
-      spent += row.usage.work;
-      return row.usage;
-    });
+    if (topics.empty()) return {};
+    auto [all, spent] = in_turns(topics, task::Scheduler(budget, end, compare_.workers()));
     if (part < 1)
-      left_.spend(std::min(spent.load(), budget.work().value_or(0)));
+      left_.spend(std::min(spent, budget.work().value_or(0)));
     else
       left_ = settings_.how.budget;
-    return all;
+    return std::move(all);
   }
 
   /// A pair that another rank has compared is made again.
@@ -97,6 +78,8 @@ class Comparer : public Comparisons {
   struct Request {
     Topic topic{};
     std::optional<task::Work> work{};
+    task::Work most_lowering = 0;
+    bool needs_one_case = false;  // whatever that costs
     Row paused{};
   };
   struct Reply {
@@ -104,6 +87,54 @@ class Comparer : public Comparisons {
     Row paused{};  // has the cases before the first that was stopped; the next turn goes on from it
     bool is_final = false;
   };
+
+  /// Returns the rows, and the work of their searches.
+  std::pair<std::vector<Row>, task::Work> in_turns(const std::vector<Topic>& topics,
+                                                   task::Scheduler scheduler) {
+    std::vector<Row> all(topics.size()), paused(topics.size());
+    std::vector<task::Work> spent(topics.size());
+    allowance_.begin_pass(topics.size());
+    reporter_.emplace(settings_.on_progress, all.size());
+    scheduler.in_shares(task::all_tasks(all.size()), [&](const task::Turn& turn) {
+      Row& row = all[turn.task];
+      const bool is_first = row.usage.lack == task::Lack::nothing;
+      // A further turn would get a share that depends on the dropped rows.
+      if (allowance_.admitted() <= (is_first ? turn.task : all.size() - 1)) return task::Usage{};
+      const Topic& topic = topics[turn.task];
+      const bool is_brief = !topic.calls && versions_.subjects.at(topic.subject).is_shown;
+      const auto work =
+          is_brief ? std::min(turn.work.value_or(kWorkIfShown), kWorkIfShown) : turn.work;
+      // A private edit has no row, so its nearest caller stands in for it.
+      const bool needs_one_case =
+          role_of(topic) == Subject::Role::edited ||
+          (turn.task == 0 && !has_rows_ && role_of(topic) != Subject::Role::lemma);
+      Reply reply =
+          compare_({topic, work, allowance_.most_of_row(), needs_one_case, paused[turn.task]},
+                   turn.deadline);
+      if (is_brief) reply.row.usage.lack = task::Lack::nothing;
+      if (is_first) reporter_->ended();
+      row = std::move(reply.row);
+      // A checkpoint finds a reply by its request, so that must not depend on the clock.
+      if (reply.is_final || job_ == nullptr) paused[turn.task] = std::move(reply.paused);
+      show_limits(row.method.options);
+      on_row_(topic, row);
+      allowance_.spend(turn.task, row.lowering);
+      spent[turn.task] += row.usage.work;
+      return row.usage;
+    });
+    for (const Topic& topic : topics) has_rows_ |= role_of(topic) != Subject::Role::lemma;
+    spent.resize(allowance_.admitted());
+    for (std::size_t n = spent.size(); n < all.size(); ++n) {
+      const Subject& subject = subject_of(topics[n]);
+      all[n] = {{.entry = subject.name, .where = subject.where, .reasons = subject.reasons}};
+      if (!subject.cases.empty() || subject.reasons.empty()) all[n].method.add_reason(kNotLowered);
+    }
+    return {std::move(all), std::reduce(spent.begin(), spent.end())};
+  }
+
+  [[nodiscard]] Subject::Role role_of(const Topic& topic) const {
+    return topic.calls ? Subject::Role::caller : versions_.subjects.at(topic.subject).role;
+  }
 
   const Subject& subject_of(const Topic& topic) {
     if (!topic.calls) return versions_.subjects.at(topic.subject);
@@ -122,12 +153,12 @@ class Comparer : public Comparisons {
     if (is_lemma)
       how.budget.work_share = std::min(kWorkOfLemma, request.work.value_or(4 * kWorkOfLemma) / 4);
     Reply reply{.paused = request.paused};
-    reply.row = row_of(request.topic, how, end, reply.paused);
-    if (reply.row.is_refuted) reply.row.add_reason(task::kRefutedProof);
+    reply.row = row_of(request, how, end, reply.paused);
+    if (reply.row.is_refuted) reply.row.method.add_reason(task::kRefutedProof);
     for (Row::Witness& witness : reply.row.witnesses) witness.topic = request.topic;
     task::Lack& lack = reply.row.usage.lack;
     if (Budget{end}.is_late()) lack = task::Lack::time;
-    if (is_lemma || reply.row.method.verdict != report::EquivVerdict::inconclusive)
+    if (is_lemma || reply.row.method.verdict() != report::EquivVerdict::inconclusive)
       lack = task::Lack::nothing;
     if (lack == task::Lack::nothing) reply.paused = {};
     reply.is_final = !how.budget.until(end).is_expired();
@@ -150,15 +181,16 @@ class Comparer : public Comparisons {
       *end -= (*end - task::Clock::now()) / 10;
     if (const auto bounds = task::bounds_of(given.how, pair.before.program); !bounds)
       return Failure{bounds.error()};
-    Attempt found = topic.is_proved ? Attempt{} : with_best_bounds(pair, given.how, end, context);
+    Attempt found = topic.is_proved ? Attempt{{.is_compared = true}}
+                                    : with_best_bounds(pair, given.how, end, context);
     if (!found.deferred.empty()) return found;
     if (pair.java && pair.java->sequence && pair.java->sequence->calls.size() > 1) return found;
     return with_second_opinion(std::move(found), pair, given.task_on(pair.before), context);
   }
 
-  Row row_of(const Topic& topic, task::Settings how, task::Deadline deadline, Row& paused) {
+  Row row_of(const Request& request, task::Settings how, task::Deadline deadline, Row& paused) {
+    const Topic& topic = request.topic;
     const Subject& subject = subject_of(topic);
-    using report::EquivVerdict;
     const Context context{settings_, subject.role == Subject::Role::lemma ? nullptr : jvms_.get(),
                           *reporter_};
     Row row = paused.cases > 0 ? paused : Row{{.entry = subject.name, .where = subject.where}};
@@ -168,11 +200,15 @@ class Comparer : public Comparisons {
     for (; row.cases < subject.cases.size(); ++row.cases) {
       const PairMaker& make = subject.cases[row.cases];
       if (how.budget.until(&make == subject.cases.data() ? std::nullopt : deadline).is_expired()) {
-        row.add_reason("--timeout or an interrupt came before all cases were compared");
+        row.method.add_reason("--timeout or an interrupt came before all cases were compared");
+        break;
+      }
+      if (row.lowering >= request.most_lowering) {
+        row.method.add_reason("--max-work ran out before all cases were compared");
         break;
       }
       if (row.usage.lack == task::Lack::nothing) paused = row;
-      compare_case(row, topic, {how, deadline}, context);
+      compare_case(row, request, {how, deadline}, context);
       paused.extent = row.extent;
       const auto& differences = row.method.differences;
       if (row.error || row.needs_calls) return row;
@@ -181,21 +217,26 @@ class Comparer : public Comparisons {
         return row;
       }
     }
-    for (const std::string& reason : subject.reasons) row.add_reason(reason);
+    for (const std::string& reason : subject.reasons) row.method.add_reason(reason);
     if (!subject.bound.empty())
-      row.add_reason(subject.bound, context.settings.are_calls_accepted
-                                        ? EquivVerdict::within_bounds
-                                        : EquivVerdict::inconclusive);
+      row.method.add_reason(subject.bound,
+                            settings_.are_calls_accepted ? Gap::accepted : Gap::open);
+    row.method.is_compared = true;
     return row;
   }
 
   /// Compares the row's next case.
-  void compare_case(Row& row, const Topic& topic, task::Rung given, const Context& context) {
+  void compare_case(Row& row, const Request& request, task::Rung given, const Context& context) {
+    const Topic& topic = request.topic;
     const Subject& subject = subject_of(topic);
     const PairMaker& make = subject.cases[row.cases];
     PairSupply::Shared pair;
     const auto lowering = [&](const lower::Demand& demand) -> PairSupply::Made {
-      auto made = make({demand.budget.deadline, demand.extent, pair.get()});
+      PairWish wish{demand.budget.deadline, demand.extent, pair.get(),
+                    [&](task::Work work) { row.lowering += work; }};
+      if (!request.needs_one_case || row.cases > 0)
+        wish.most_work = request.most_lowering - std::min(request.most_lowering, row.lowering);
+      auto made = make(wish);
       if (!made) return Failure{made.error()};
       return pair = std::make_shared<const Pair>(std::move(made).value());
     };
@@ -217,11 +258,12 @@ class Comparer : public Comparisons {
     });
     row.extent = supply.extent();
     if (served.is_late)
-      row.add_reason("--timeout or an interrupt came before the code that it calls was lowered");
+      row.method.add_reason(
+          "--timeout or an interrupt came before the code that it calls was lowered");
     else if (!served.last && served.last.error().is_usage)
       row.error = served.last.error();
     else if (!served.last)
-      row.add_reason(served.last.error().message);
+      row.method.add_reason(served.last.error().message);
     else if (last)
       add_case(row, make, pair, *last);
   }
@@ -234,7 +276,7 @@ class Comparer : public Comparisons {
     }
     if (!pair.java || !pair.java->has_input_of_reshaped_class) return true;
     row.needs_calls = !subject.receivers.empty();
-    row.add_reason("it uses fields that only one version has, so no input fits both");
+    row.method.add_reason("it uses fields that only one version has, so no input fits both");
     return false;
   }
 
@@ -242,12 +284,13 @@ class Comparer : public Comparisons {
                 const Attempt& attempt) {
     row.is_refuted |= attempt.is_refuted;
     if (attempt.is_stopped) row.usage.lack = task::Lack::work;
-    const report::MethodEquivalence& found = attempt.method;
-    report::MethodEquivalence& all = row.method;
-    if (all.options.mode.empty() || found.verdict > all.verdict) all.options = found.options;
-    all.verdict = std::max(all.verdict, found.verdict);
+    const Table& found = attempt.method;
+    Table& all = row.method;
+    const bool is_worse =
+        all.differences.empty() && (!found.differences.empty() || found.gap > all.gap);
+    if (all.options.mode.empty() || is_worse) all.options = found.options;
     all.pairs += found.pairs;
-    for (const std::string& reason : found.reasons) row.add_reason(reason, found.verdict);
+    all.add_gaps_of(found);
     for (std::size_t n = 0; n < found.differences.size(); ++n) {
       const report::VersionDifference& d = found.differences[n];
       if (d.is_likely_fix && !all.differences.empty()) continue;
@@ -291,6 +334,8 @@ class Comparer : public Comparisons {
   OnRow on_row_;
   task::Deadline deadline_;
   task::Budget left_ = settings_.how.budget;
+  Allowance allowance_{settings_.how.budget.max_work};
+  bool has_rows_ = false;  // of an earlier pass, beside lemmas
   std::unique_ptr<Jvms> jvms_;
   std::optional<task::Reporter> reporter_{std::in_place, task::OnProgress(), 0};
   std::mutex mutex_{};  // for the next two
@@ -305,11 +350,6 @@ void Row::rest_on(const assumptions::Used& more) {
   for (const auto& [what, subjects] : more.trusted)
     grounds.trusted[what].insert(subjects.begin(), subjects.end());
   grounds.proved.insert(more.proved.begin(), more.proved.end());
-}
-
-void Row::add_reason(const std::string& reason, report::EquivVerdict verdict) {
-  method.verdict = std::max(method.verdict, verdict);
-  if (std::ranges::count(method.reasons, reason) == 0) method.reasons.push_back(reason);
 }
 
 std::unique_ptr<Comparisons> comparisons(Versions& versions, const Settings& settings,

@@ -11,6 +11,7 @@
 #include <heapsum/assumptions/ground.hpp>
 #include <heapsum/task/scheduler.hpp>
 
+#include "table.hpp"
 #include "versions.hpp"
 
 namespace heapsum::equiv {
@@ -32,11 +33,12 @@ struct Row {
     Topic topic{};
   };
 
-  report::MethodEquivalence method{};
+  Table method{};
   std::vector<Witness> witnesses{};
   assumptions::Used grounds{};
   std::set<std::string> unknown{};
   task::Usage usage{};       // of its last turn
+  task::Work lowering = 0;   // of its pairs, which is not part of that
   std::size_t cases = 0;     // that it covers
   bool needs_calls = false;  // the call sequences of its class stand in for it
   std::optional<Error> error{};
@@ -49,8 +51,6 @@ struct Row {
   lower::Extent extent{};  // of its latest pair
 
   void rest_on(const assumptions::Used& more);
-  void add_reason(const std::string& reason,
-                  report::EquivVerdict verdict = report::EquivVerdict::inconclusive);
 };
 
 class Comparisons {
