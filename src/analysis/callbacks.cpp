@@ -89,9 +89,12 @@ const std::vector<Callbacks::Callback>& Callbacks::of(const Function& function) 
   return found;
 }
 
-std::vector<const Callbacks::Callback*> Callbacks::evident_of(const Passing& passing,
-                                                              const TracedObject& object) {
-  std::vector<const Callback*> found;
+const std::vector<const Callbacks::Callback*>& Callbacks::evident_of(const Passing& passing,
+                                                                     const TracedObject& object,
+                                                                     Evident& known) {
+  const auto [at, is_new] = known.try_emplace(object);
+  std::vector<const Callback*>& found = at->second;
+  if (!is_new) return found;
   const auto add = [&](const auto& receiver) {
     for (const Callback& one : of(receiver))
       if (is_evident(passing, object, one)) found.push_back(&one);
@@ -210,11 +213,8 @@ const std::vector<Target>& Callbacks::evident(const Point& at) {
     trace_.restart();
     trace_.add_operand(at, word);
     for (std::size_t before = ~std::size_t{0}; std::exchange(before, found.size()) != found.size();)
-      for (const TracedObject& object : trace_.run(kMostTraced)) {
-        const auto [callbacks, is_first] = by_object.try_emplace(object);
-        if (is_first) callbacks->second = evident_of(passing, object);
-        add(callbacks->second);
-      }
+      for (const TracedObject& object : trace_.run(kMostTraced))
+        add(evident_of(passing, object, by_object));
   }
   return found;
 }

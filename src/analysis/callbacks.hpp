@@ -73,7 +73,8 @@ class Callbacks {
   const std::vector<Callback>& of(const Klass& k);
   const std::vector<Callback>& of(const Function& function);
   bool is_evident(const Passing& passing, const TracedObject& object, const Callback& callback);
-  std::vector<const Callback*> evident_of(const Passing& passing, const TracedObject& object);
+  const std::vector<const Callback*>& evident_of(const Passing& passing, const TracedObject& object,
+                                                 Evident& known);
 
   Code& code_;
   ObjectTrace trace_{code_};
