@@ -17,8 +17,8 @@ struct Case {
   const char* options;
   int exit_code;
   const char* words;
-  const char* source;
-  const char* example = nullptr;  // it takes the place of the source
+  std::string source;
+  const char* file = "A.java";  // without a source, it is one of the repository
 };
 
 void PrintTo(const Case& c, std::ostream* out) { *out << c.pass; }
@@ -29,8 +29,8 @@ TEST_P(OptionalPass, GivesAResultThatIsLostWithoutIt) {
   HS_NEEDS_JDK();
   const Case& c = GetParam();
   InputFolder folder;
-  folder.write("A.java", c.source);
-  const std::string target = c.example != nullptr ? (root() / c.example).string() : "A.java";
+  if (!c.source.empty()) folder.write(c.file, c.source);
+  const std::string target = c.source.empty() ? (root() / c.file).string() : c.file;
   const auto run = [&](const std::string& setting) {
     return folder.run(
         fmt::format("unset HEAPSUM_SECOND_OPINION; {} heapsum {} '{}' -j 1 --timeout 0 {}", setting,
@@ -46,19 +46,33 @@ TEST_P(OptionalPass, GivesAResultThatIsLostWithoutIt) {
 const std::vector<Case> kNeeding = {
     {"check:quick-proofs", "--max-work 2000000", 10, "error: uncaught exception UnsupportedOperationException", R"(
 import java.util.*;
-public final class A {
-  public static final A INSTANCE = new A();
+
+public final class AsListInSingleton {
+  public static final AsListInSingleton INSTANCE = new AsListInSingleton();
   private List<Integer> held = new ArrayList<>();
   private final Map<Integer, Integer> table = new HashMap<>();
+
   public void store(int a, int b) { table.put(a, b); held = Arrays.asList(a, b); }
-  private A() {}
+
+  private AsListInSingleton() {}
+
   public static int half(int n) { return n / 2; }
+
   public List<Integer> all() { return held; }
+
   public boolean isUnused() { List<Integer> all = held; return all == null || all.isEmpty(); }
+
   public boolean has(int a) { List<Integer> all = held; return all != null && all.contains(a); }
-  public int present() { int n = 0; if (held != null) for (Integer one : held) if (one != null) n++; return n; }
+
+  public int present() {
+    List<Integer> all = held;
+    int n = 0;
+    if (all != null) for (Integer one : all) if (one != null) n++;
+    return n;
+  }
+
   public void append(int a) { List<Integer> all = held; if (all != null) all.add(a); }
-})"},
+})", "AsListInSingleton.java"},
     {"check:seeded-calls", "--max-work 1000000", 10, "\nviolation\n", R"(
 public class A { private final java.util.zip.CRC32 sum = new java.util.zip.CRC32(); private int n;
   public void add(int b) { sum.update(b); n++; }
@@ -82,7 +96,7 @@ import java.util.*;
 public class A { public static int f(List<String> all) { int n = 0; if (all != null) for (String s : all) if (s != null && !s.isEmpty() && s.charAt(0) == 'a') n++; return n; } })"},
     {"check:sampled-inputs", "--k 2 --max-work 1000000", 10, "\nviolation\n", R"(
 public class A { public static void f(int b) { java.util.zip.CRC32 c = new java.util.zip.CRC32(); c.update(b); assert c.getValue() % 3 != 0; } })"},
-    {"check:lowest-bounds", "--unwind 40 --scope '*=4' --max-work 500000", 10, "BalancedKeys.java:35: error", "", "examples/model/BalancedKeys.java"},
+    {"check:lowest-bounds", "--unwind 40 --scope '*=4' -v --max-work 500000", 10, "BalancedKeys.java:35: error", "", "examples/model/BalancedKeys.java"},
     {"check:literal-lengths", "--second-opinion off --max-work 1000000", 10, "division by zero", R"(
 public class A { public static int f(String s) { if (s == null) return 0; int n = 0; for (char c : s.toCharArray()) if (c == '-') n++; return s.equals("content-security-policy") ? 1 / (n - 2) : 0; } })"},
     {"check:higher-bounds", "--second-opinion off --max-work 1000000", 10, "\nviolation\n", R"(
