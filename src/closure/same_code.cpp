@@ -74,6 +74,7 @@ class ReachedCode {
   bool follow() {
     analysis::CallGraph graph(classes_, {names_.begin(), names_.end()});
     std::vector<MethodPlace> methods;
+    methods.reserve(roots_.size());
     for (const auto& [method, owner] : roots_) methods.push_back({owner, method});
     methods = graph.reached(methods).found;
     std::erase_if(methods, [](const MethodPlace& m) { return !is_program_class(*m.owner); });

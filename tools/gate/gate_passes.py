@@ -42,7 +42,8 @@ def changes(usual: Answer, reduced: Answer) -> Iterator[str]:
 
 def is_loss(usual: Answer, reduced: Answer) -> bool:
     """Another exit code is no loss if a new fact explains it."""
-    return bool(usual.facts.keys() - reduced.facts.keys()) or (usual.end != reduced.end and usual.facts.keys() == reduced.facts.keys())
+    was, now = set(usual.facts), set(reduced.facts)
+    return bool(was - now) or (usual.end != reduced.end and was == now)
 
 
 def worth(name: str, usual: Mapping[Row, Answer], reduced: Mapping[Row, Answer]) -> Iterator[str]:
