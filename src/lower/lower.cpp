@@ -155,7 +155,7 @@ bool lightens_invariants(const Start& start, const Wish& wish) {
 /// Classes with little code are cheap, however many they are.
 void limit_input_classes(World& world, const Wish& wish) {
   using enum InputClasses::Excess;
-  constexpr std::uint64_t kFew = 20, kUsual = 200, kWorkOfClass = 20'000, kLittleCode = 60'000;
+  constexpr std::uint64_t kFew = 20, kUsual = 200, kWorkOfClass = 20'000, kLittleCode = 20'000;
   if (world.budget.account == nullptr) return;
   if (wish.has_few_input_classes) return world.inputs.limit({kFew}, is_left_out);
   world.inputs.limit({kUsual + world.budget.account->most / kWorkOfClass, kLittleCode},
