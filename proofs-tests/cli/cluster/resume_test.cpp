@@ -35,8 +35,10 @@ class Resume : public ::testing::Test {
       // The job is resumed from the first kill, and killed again.
       const std::uint64_t point =
           size_of("whole") * (5 + 25 * static_cast<unsigned>(round) + random() % 15) / 100;
+      // After the loss of a rank, mpirun itself sometimes waits for ever, although all ranks have ended.
       const ToolRun killed = run(fmt::format(
-          "touch c; {0} -n 3 sh -c 'echo $$ > pid$OMPI_COMM_WORLD_RANK; exec heapsum-mpi {1} "
+          "touch c; timeout -s KILL 120 {0} -n 3 "
+          "sh -c 'echo $$ > pid$OMPI_COMM_WORLD_RANK; exec heapsum-mpi {1} "
           "--checkpoint c --resume -o /dev/null' </dev/null & "
           "while kill -0 $! && [ $(stat -c %s c) -lt {2} -o ! -s pid{3} ]; do sleep 0.002; done; "
           "kill -KILL $(cat pid{3}); wait $!; code=$?; rm pid?; exit $code",
