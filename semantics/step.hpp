@@ -81,6 +81,7 @@ struct Step {
       take_side(other, !f, fails.model, false, event, then);
       fork(std::move(other), before);
     } else if (holds.may_hold() || fails.may_hold()) {
+      event.implied = holds.may_hold() ? f : !f;
       take(c, holds.may_hold(), event, then);
     } else {
       HS_CHECK(c.is_unsure());  // a path that is known to be satisfiable has a side to go on

@@ -76,6 +76,13 @@ std::vector<Event> History::with_conditions() const {
   return all;
 }
 
+std::vector<const Event*> History::tests() const {
+  std::vector<const Event*> all;
+  for (const Link* at = newest_.get(); at != nullptr; at = at->before.get())
+    if (!at->event.added.is_true() || !at->event.implied.is_true()) all.push_back(&at->event);
+  return all;
+}
+
 std::size_t History::shared_with(const History& other) const {
   return shared_links(newest_.get(), other.newest_.get());
 }

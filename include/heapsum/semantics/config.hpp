@@ -110,6 +110,7 @@ struct Event {
   bool forced = true;  // it added nothing to the path condition
   syntax::ExprId where{};
   Formula added{};            // what it added to the path condition
+  Formula implied{};          // forced: the test as it came out; perhaps only the bounds imply it
   Reference left{}, right{};  // of what compares or looks at references, unless forced
   // choice: index into Inputs::references, picked value · dispatch: target is the method that runs ·
   // handler: which of a try · uncaught: the class · element: which · join: how many flows, at most 2^32-1
@@ -148,6 +149,8 @@ class History {
   [[nodiscard]] std::vector<Event> of_input() const;
   /// Those that have a condition in `added`.
   [[nodiscard]] std::vector<Event> with_conditions() const;
+  /// Those that have one in `added` or `implied`, the newest first. They live as long as the history.
+  [[nodiscard]] std::vector<const Event*> tests() const;
 
  private:
   struct Link {

@@ -50,6 +50,7 @@ Step::Decided Step::decide_on_trace(Config& c, Formula f, Event event) const {
   }
   guard::TraceOracle::Branch& side = event.result ? holds : fails;
   Decided decided{event.result};
+  if (event.forced) event.implied = event.result ? f : !f;
   if (!event.forced) {
     Event other = event;
     other.result = false;
