@@ -136,6 +136,7 @@ target_link_libraries(heapsum_explore PRIVATE Threads::Threads)
 target_link_libraries(heapsum_task PRIVATE Threads::Threads PUBLIC nlohmann_json::nlohmann_json)
 target_link_libraries(heapsum_solver PRIVATE ${Z3})
 target_link_libraries(heapsum_prover PRIVATE ${Z3})
+target_link_libraries(heapsum_unfold PRIVATE ${Z3})
 target_link_libraries(heapsum_report PRIVATE nlohmann_json::nlohmann_json ZLIB::ZLIB)
 # The page that the html format fills in is part of the program.
 set(page ${PROJECT_SOURCE_DIR}/src/report/html/page)

@@ -10,7 +10,7 @@ set(usual <algorithm> <array> <bit> <chrono> <cstdint> <deque> <functional> <ite
 # What works on a configuration of the machine reads all of its headers. Boost.Multiprecision and the JSON library stay
 # out: g++ instantiates the templates of a precompiled header again in each unit, and few units need those two.
 set(machine ${usual} <atomic> <iomanip> <iostream> <mutex> <numeric> <heapsum/explore/engine.hpp>)
-set(on_machine bisim certify counting report programs drivers task java jvm apps_check apps_testgen apps_contract apps_effects apps_enumerate
+set(on_machine unfold bisim certify counting report programs drivers task java jvm apps_check apps_testgen apps_contract apps_effects apps_enumerate
                apps_equiv apps_prob apps_scan closure api options cli)
 # What runs at each step is optimized for speed and is few files, each large. A limit on how much a file may grow by
 # inlining, made for files of usual length, would hold back what many files make together.

@@ -32,7 +32,7 @@ def check(room, file, line, name, quoted):
         used[room].add(other[1])
         if other[1] not in sees[room]:
             complaints.append(f"{place} {room} may not see {other[1]} (docs/rooms.txt)")
-    if room not in ("solver", "prover") and SOLVERS.match(name):  # docs/decisions/0027
+    if room not in ("solver", "prover", "unfold") and SOLVERS.match(name):  # docs/decisions/0027
         complaints.append(f"{place} {name} belongs to the solver room")
     if room in ("semantics", "verdict") and name in IMPURE:
         complaints.append(f"{place} <{name}> has no place in {room}")

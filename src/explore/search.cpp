@@ -116,7 +116,11 @@ bool Search::follow(Waiting& w, Until until) {
     }
   }
   if (c.is_unsure() && !hooks_.go_on(*this)) return false;
-  if (is_asked_about || keeps(c)) finish(w);
+  const bool was_unsure = c.is_unsure();
+  if (!is_asked_about && !keeps(c)) return true;
+  // A limit may have stopped `keep` itself.
+  if (!was_unsure && c.is_unsure() && !hooks_.go_on(*this)) return false;
+  finish(w);
   return true;
 }
 

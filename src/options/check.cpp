@@ -68,7 +68,8 @@ void raise_others(const CLI::App& check, check::Settings& into) {
 /// The user has said nothing of merging, and nothing that --merge would refuse.
 bool leaves_merging_open(const CLI::App& check, const task::Settings& how) {
   return how.mode.policy == semantics::PolicyName::summary &&
-         how.invariant != task::Invariant::search && !how.limits.branch_bound &&
+         how.invariant != task::Invariant::search && how.invariant != task::Invariant::unfold &&
+ !how.limits.branch_bound &&
          !how.limits.max_pc &&
          check.count("--merge") + check.count("--by-contract") + check.count("--modular") == 0;
 }

@@ -217,12 +217,14 @@ void add_invariant(CLI::App& command, task::Settings& into) {
   static const std::map<std::string, Invariant> kInvariants{{"run", Invariant::run},
                                                             {"guard", Invariant::guard},
                                                             {"search", Invariant::search},
-                                                            {"auto", Invariant::automatic}};
+                                                            {"unfold", Invariant::unfold},
+{"auto", Invariant::automatic}};
   add_choice(command, "--invariant", into.invariant, kInvariants,
              "Choose how the invariant of --assume-method is assumed (default run)\nrun: explore "
              "each path through it\nguard: merge its paths into one state, as --merge calls "
              "does\nsearch: follow a path while some input that takes it satisfies the "
-             "invariant\nauto: try run and search at small bounds, and take the cheaper one");
+             "invariant\nunfold: evaluate a recursive invariant only where the method goes; --k then counts "
+             "its levels\nauto: try run and search at small bounds, and take the cheaper one");
 }
 
 void check_invariant(const programs::Wanted& what, task::Settings& how) {

@@ -4,6 +4,8 @@
 #include <heapsum/semantics/deferred.hpp>
 #include <heapsum/solver/traces.hpp>
 #include <heapsum/syntax/assumptions.hpp>
+#include <heapsum/task/task.hpp>
+#include <heapsum/unfold/unfolder.hpp>
 
 namespace heapsum::task {
 namespace {
@@ -56,6 +58,13 @@ semantics::Bounds with_sharing(const syntax::Program& program, const Settings& s
   return bounds;
 }
 
+/// An unfolding counts k in levels of the invariant, so the machine has no k.
+semantics::Bounds of_machine(const Task& task) {
+  semantics::Bounds bounds = with_sharing(task.explored_program(), task.settings, task.bounds);
+  if (task.unfolded) bounds.k = semantics::kUnbounded;
+  return bounds;
+}
+
 }  // namespace
 
 std::string sets_in_use(const syntax::Program& program, const Settings& settings,
@@ -72,5 +81,17 @@ Engine::Engine(const syntax::Program& program, const Settings& settings,
     : solver(solver_for(program, settings, bounds, terms, options)),
       machine(program, settings.mode.policy, with_sharing(program, settings, bounds), terms,
               *solver) {}
+
+Engine::Engine(const Task& task, guard::Terms& terms, const solver::ChainOptions& options,
+               std::function<bool()> is_out_of_work)
+    : solver([&]() -> std::unique_ptr<solver::Solver> {
+        auto plain = solver_for(task.explored_program(), task.settings, of_machine(task), terms, options);
+        if (!task.unfolded) return plain;
+        auto unfolding = unfold::make_unfolder({task.program(), task.unfolded->plan, terms}, std::move(plain),
+                                               {task.bounds.k, options.limits, std::move(is_out_of_work)});
+        unfolder = unfolding.get();
+        return unfolding;
+      }()),
+      machine(task.explored_program(), task.settings.mode.policy, of_machine(task), terms, *solver) {}
 
 }  // namespace heapsum::task

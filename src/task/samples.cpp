@@ -32,6 +32,7 @@ Task briefly(Task task) {
   task.settings.budget.work_share = kWorkOfShapes;
   task.settings.sets = Sets::listed;  // each state has a model at hand
   task.searched_for = nullptr;
+  task.unfolded = nullptr;
   task.effort = kBriefEffort;
   return task;
 }

@@ -8,6 +8,7 @@
 #include <heapsum/task/advice.hpp>
 
 #include "strategy.hpp"
+#include "unfolding.hpp"
 
 namespace heapsum::task {
 
@@ -22,6 +23,8 @@ bool has_arrays(const syntax::Program& program) {
       program.classes, [](const syntax::Class& c) { return c.kind == syntax::Class::Kind::array; });
 }
 
+}  // namespace
+
 /// An invariant cannot tell whether the characters of a Java string are shared.
 bool limits_aliases(const syntax::Program& program) {
   const auto is_unshared = [&](const syntax::Field& f) {
@@ -35,6 +38,8 @@ bool limits_aliases(const syntax::Program& program) {
            return std::ranges::any_of(c.fields, is_unshared);
          });
 }
+
+namespace {
 
 Task with_strategy(Task task, Invariant strategy) {
   task.settings.invariant = strategy;
@@ -67,6 +72,7 @@ Result<Task, std::string> task_of(const programs::Target& target, const Settings
   // The names of a Java input need one field for each choice.
   if (target.java) task.settings.shares_choices = false;
   if (settings.invariant == Invariant::run || settings.invariant == Invariant::guard) return task;
+  if (settings.invariant == Invariant::unfold) return with_unfolding(std::move(task));
   // The search lets all references alias.
   if (limits_aliases(target.program)) return with_strategy(task, Invariant::run);
   return settings.invariant == Invariant::search ? with_strategy(task, Invariant::search)

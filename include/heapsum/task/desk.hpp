@@ -36,7 +36,7 @@ class Desk {
   /// Explores the task. Without merging and `keep`, it pauses and resumes at the bookmark of the task's budget.
   explore::Result search(const explore::Budget& budget, const explore::Hooks& hooks,
                          const SearchHooks& more);
-  /// Which states are explored: with an invariant that is searched for, those that some input takes which satisfies it.
+  /// Which states are explored: with an invariant that is searched for or unfolded, those that some input takes which satisfies it.
   explore::Keep keep();
   /// The task's budget, with its limit on work counted at this desk. The desk must outlive it.
   [[nodiscard]] explore::Budget budget();
@@ -46,6 +46,8 @@ class Desk {
   [[nodiscard]] const guard::Terms& terms() const { return terms_; }
   [[nodiscard]] guard::Terms& terms() { return terms_; }
   [[nodiscard]] solver::Solver& solver() { return *solver_; }
+  /// Null unless the invariant is unfolded.
+  [[nodiscard]] unfold::Unfolder* unfolder() const { return engine_.unfolder; }
   /// Without the cases that the path rules out.
   semantics::Config settled(semantics::Config ended);
   /// For people; the path has no number and no witness yet.
@@ -69,6 +71,8 @@ class Desk {
   [[nodiscard]] explore::Searches searches() const;
 
  private:
+  std::function<bool()> work_test();
+  [[nodiscard]] solver::Limits limits_of_input(const semantics::Config& c) const;
   /// Of a model of the path alone.
   std::optional<semantics::InputHeap> input_on(const semantics::Config& c);
   std::optional<report::PathExample> example_of(const semantics::Config& ended);

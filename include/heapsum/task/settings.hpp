@@ -72,8 +72,9 @@ struct Budget {
 };
 
 /// How an invariant is assumed. run: before the entry, each way through it is a path. guard: the same, its ways joined into one
-/// state. search: a path goes on as long as some input that takes it satisfies the invariant.
-enum class Invariant : std::uint8_t { run, guard, search, automatic };
+/// state. search: a path goes on as long as some input that takes it satisfies the invariant. unfold: its recursive calls wait
+/// until the method enters their subtrees.
+enum class Invariant : std::uint8_t { run, guard, search, automatic, unfold };
 
 /// As the user says it.
 constexpr std::string_view word(Invariant how) {
@@ -82,6 +83,7 @@ constexpr std::string_view word(Invariant how) {
     case Invariant::guard: return "guard";
     case Invariant::search: return "search";
     case Invariant::automatic: return "auto";
+    case Invariant::unfold: return "unfold";
   }
   return "?";
 }

@@ -16,6 +16,7 @@
 #include <heapsum/report/findings.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/task/settings.hpp>
+#include <heapsum/unfold/plan.hpp>
 
 namespace heapsum::task {
 
@@ -30,6 +31,12 @@ struct SearchedFor {
   syntax::Program body, invariant;
 };
 
+/// A program whose invariant is unfolded: its entry without the assumptions, and their recursions.
+struct Unfolded {
+  syntax::Program body;
+  unfold::Plan plan;
+};
+
 struct Task {
   const programs::Target& target;
   Settings settings;
@@ -39,10 +46,13 @@ struct Task {
   std::shared_ptr<const SearchedFor> searched_for{};  // where the invariant is searched for
   unsigned effort = kQuestionMs;                      // for a question of the exploration
   bool confirms = false;                              // as of solver::ChainOptions
+  std::shared_ptr<const Unfolded> unfolded{};         // where the invariant is unfolded
+  std::string why_not_unfolded{};                     // where that was asked for in vain
 
   [[nodiscard]] const syntax::Program& program() const { return target.program; }
-  /// What the machine runs: of program(), whose numbers it has, all but an invariant that is searched for.
+  /// What the machine runs: of program(), whose numbers it has, all but an invariant that is searched for or unfolded.
   [[nodiscard]] const syntax::Program& explored_program() const {
+    if (unfolded) return unfolded->body;
     return searched_for ? searched_for->body : target.program;
   }
   /// Without the limit on work, which Desk::budget adds.

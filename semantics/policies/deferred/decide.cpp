@@ -45,6 +45,7 @@ Step::Decided Step::decide_on_trace(Config& c, Formula f, Event event) const {
   event.forced = !event.result || fails.answer == guard::Answer::unsat;
   if (!event.result && fails.answer == guard::Answer::unsat) {
     c.trace = before;
+    if (traces->may_refute_late()) c.unsure = guard::yes();
     contradicts(c, event.where);
     return {};
   }
@@ -59,7 +60,8 @@ Step::Decided Step::decide_on_trace(Config& c, Formula f, Event event) const {
   }
   // A test that perhaps only the bounds force is shown, so that the printed path holds of larger inputs too.
   // The newest literal is that test, or a forced alias that implies it.
-  if (!event.forced || (side.trace.newest != before.newest && !c.heaps_left_out.is_false()))
+  if (!event.forced || side.is_shown ||
+      (side.trace.newest != before.newest && !c.heaps_left_out.is_false()))
     event.added = std::get<guard::Literal>(side.trace.newest->entry).formula;
   go_on_as(*this, c, std::move(side), std::move(event));
   return decided;
@@ -81,6 +83,7 @@ void deferred::split(const Step& s, Config& c, const std::vector<Side>& all, Eve
       s.fork(std::move(one), place);
     }
   }
+  if (is_first && s.traces->may_refute_late()) c.unsure = guard::yes();
   if (is_first) contradicts(c, event.where);
 }
 

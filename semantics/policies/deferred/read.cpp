@@ -129,6 +129,7 @@ Value Store::new_reference(const guard::Place& at) {
   if (earlier != nullptr) term.earlier = std::get<TermId>(earlier->value);
   const TermId t = add(std::move(term));
   if (view_.terms[t].earlier == guard::kNullTerm) initialise();
+  if (!c_.ended()) oracle_.identify(c_.trace);
   return Reference(Location::symbolic(t));
 }
 

@@ -20,6 +20,7 @@ class TraceOracle {
     Answer answer = Answer::unsat;
     Trace trace{};
     Path path{};
+    bool is_shown = false;  // it is the only side, for a reason that the trace does not have
   };
   /// The numbers of a trace whose facts leave one shape of the input.
   struct Numbers {
@@ -40,6 +41,13 @@ class TraceOracle {
   virtual WriteId next_hit(Trace& trace, TermId t, WriteId w) = 0;
   /// Sees more than `are_apart`, since it also propagates the facts to the tests on numbers.
   virtual bool contradicts(Trace& trace, std::span<const Fact> facts) = 0;
+
+  // An oracle may know more of the input than the trace says, as that of an unfolded invariant does.
+
+  /// May append that the newest term equals an earlier one.
+  virtual void identify(Trace& /*trace*/) {}
+  /// True if it may find out late that a path has no input, and then refuses both sides of a decision.
+  [[nodiscard]] virtual bool may_refute_late() const { return false; }
 
   // These are exact within the bounds.
 

@@ -8,7 +8,7 @@ namespace heapsum::check {
 
 AnyLength for_any_length(task::Task task, task::Work most) {
   // What a callee leaves by its contract, and what a search knows of an invariant, is said element by element.
-  if (task.searched_for || !task.program().by_contract.empty()) return {};
+  if (task.searched_for || task.unfolded || !task.program().by_contract.empty()) return {};
   task.bounds.is_length_free = true;
   task.settings.merge =
       explore::Merge::none;  // what is read beyond the room has no name to join it by

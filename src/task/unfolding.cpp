@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "unfolding.hpp"
+
+#include <fmt/format.h>
+
+#include <heapsum/report/describe.hpp>
+#include <heapsum/semantics/deferred.hpp>
+#include <heapsum/syntax/assumptions.hpp>
+
+namespace heapsum::task {
+namespace {
+
+Result<unfold::Plan, std::string> plan_for(const Task& task) {
+  const syntax::Program& program = task.program();
+  if (limits_aliases(program)) return Failure{std::string("the program has regions or unshared fields")};
+  semantics::Bounds bounds = task.bounds;
+  bounds.k = semantics::kUnbounded;
+  if (const std::string_view need = semantics::deferred::obstacle(program, bounds); !need.empty())
+    return Failure{fmt::format("the program needs listed sets, for {}", need)};
+  auto plan = unfold::plan_of(program);
+  if (plan) return std::move(plan).value();
+  const auto source = task.target.front_end();
+  return Failure{fmt::format("the invariant {} (at {})", plan.error().reason,
+                             report::shown(report::describe(*source, plan.error().where)))};
+}
+
+}  // namespace
+
+Task with_unfolding(Task task) {
+  Settings& settings = task.settings;
+  // A pass of `check` may ask for other settings than the user's.
+  if (!syntax::has_assumptions(task.program()) || settings.mode.policy != semantics::PolicyName::summary ||
+      settings.merge != explore::Merge::none || settings.sets == Sets::listed) {
+    settings.invariant = Invariant::run;
+    return task;
+  }
+  auto plan = plan_for(task);
+  if (plan) {
+    task.unfolded = std::make_shared<const Unfolded>(Unfolded{syntax::without_assumptions(task.program()), std::move(plan).value()});
+    return task;
+  }
+  task.why_not_unfolded = plan.error();
+  const bool may_merge = !settings.limits.branch_bound && !settings.limits.max_pc && task.program().by_contract.empty();
+  settings.invariant = may_merge ? Invariant::guard : Invariant::run;
+  if (may_merge) settings.merge = explore::Merge::calls;
+  return task;
+}
+
+explore::Keep confirming(const Task& task, unfold::Unfolder& unfolder) {
+  // Even a path without a folded call may rest on a range, which holds only within the levels.
+  const bool is_bounded = task.bounds.k != semantics::kUnbounded && !task.unfolded->plan.recursions.empty();
+  return [&unfolder, is_bounded](semantics::Config& c, explore::Result& note) {
+    note.heaps_left_out |= is_bounded;
+    if (!c.ended() || c.outcome().kind == semantics::OutcomeKind::infeasible) return true;
+    const guard::Answer answer = unfolder.confirm(c);
+    if (answer == guard::Answer::unknown) c.unsure = guard::yes();
+    return answer != guard::Answer::unsat;
+  };
+}
+
+}  // namespace heapsum::task

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// A task whose invariant is unfolded: whether it can be, and which of its paths count.
+#pragma once
+
+#include <heapsum/task/task.hpp>
+#include <heapsum/unfold/unfolder.hpp>
+
+namespace heapsum::task {
+
+/// True if regions or unshared fields keep references apart, which only the machine knows.
+bool limits_aliases(const syntax::Program& program);
+
+/// Returns the task with a plan, or else with the strategy `guard` and the reason for that.
+Task with_unfolding(Task task);
+
+/// Drops each ended path that has no valid input, and marks one for which that stays open.
+explore::Keep confirming(const Task& task, unfold::Unfolder& unfolder);
+
+}  // namespace heapsum::task

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "invariant/level.hpp"
+
+#include <algorithm>
+
+namespace heapsum::unfold {
+
+Expr Level::ends_normally(const Logic& logic) const {
+  Exprs guards;
+  for (const Failure& failure : failures) guards.push_back(failure.guard);
+  return logic.negated(logic.any(guards));
+}
+
+Expr Level::types(Logic& logic, RecursionId recursion) const {
+  Exprs all;
+  const auto add_number = [&](const Expr& value, syntax::Type type) {
+    if (type.is_number()) all.push_back(logic.is_input(value, type));
+  };
+  const Recursion& own = logic.plan.recursions[recursion];
+  for (std::size_t i = 0; i < arguments.size(); ++i) add_number(arguments[i], own.parameters[i].type);
+  for (const Call& call : calls)
+    for (std::size_t i = 0; i < call.results.size(); ++i)
+      add_number(call.results[i], logic.plan.recursions[call.recursion].results[i]);
+  for (const Expr& read : reads) add_number(read, logic.field_of(read)->type);
+  all.push_back(logic.negated(logic.same(arguments[own.root], logic.null)));
+  return logic.all(all);
+}
+
+Exprs arbitrary_arguments(Logic& logic, RecursionId recursion) {
+  Exprs all;
+  for (const Variable& p : logic.plan.recursions[recursion].parameters) all.push_back(logic.fresh(p.type));
+  return all;
+}
+
+Exprs arbitrary_results(Logic& logic, RecursionId recursion) {
+  Exprs all;
+  for (const syntax::Type type : logic.plan.recursions[recursion].results) all.push_back(logic.fresh(type));
+  return all;
+}
+
+Hooks recording(Logic& logic, Level& into, Reader read) {
+  if (!read)
+    read = [&](const Field& f, const Expr& holder) {
+      const Expr content = logic.content(f, holder);
+      if (!f.is_ghost && std::ranges::none_of(into.reads, [&](const Expr& e) { return is(e, content); }))
+        into.reads.push_back(content);
+      return content;
+    };
+  const auto call = [&](RecursionId id, const Exprs& arguments, const Expr& guard) {
+    for (Level::Call& earlier : into.calls)
+      if (earlier.recursion == id && std::ranges::equal(earlier.arguments, arguments, ByAddress())) {
+        earlier.guard = logic.either(earlier.guard, guard);
+        return earlier.results;
+      }
+    return into.calls.emplace_back(id, arguments, guard, arbitrary_results(logic, id)).results;
+  };
+  const auto fail = [&into](const Site& site, const Expr& guard) { into.failures.push_back({site, guard}); };
+  return {std::move(read), call, fail};
+}
+
+Level level_of(Logic& logic, RecursionId recursion, Exprs arguments, Reader read) {
+  Level level{std::move(arguments)};
+  level.results = evaluated(logic, recording(logic, level, std::move(read)), recursion, level.arguments);
+  return level;
+}
+
+Expr origin_of(const Logic& logic, Expr e) {
+  while (logic.field_of(e) != nullptr) e = e.arg(0);
+  return e;
+}
+
+}  // namespace heapsum::unfold

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// One level of a recursion on arbitrary arguments, as plain terms. All lemmas are derived from it.
+#pragma once
+
+#include "invariant/evaluator.hpp"
+
+namespace heapsum::unfold {
+
+struct Level {
+  struct Call {
+    RecursionId recursion;
+    Exprs arguments;
+    Expr guard;
+    Exprs results;  // new constants
+  };
+  struct Failure {
+    Site site;
+    Expr guard;
+  };
+
+  Exprs arguments;
+  Exprs results{};
+  std::vector<Call> calls{};
+  std::vector<Failure> failures{};
+  Exprs reads{};  // of the input, each once
+
+  /// States that no error ends this level.
+  [[nodiscard]] Expr ends_normally(const Logic& logic) const;
+  /// States the types of the numbers among the arguments and the results of the calls, and of all that is read.
+  [[nodiscard]] Expr types(Logic& logic, RecursionId recursion) const;
+};
+
+/// Returns a new constant for each parameter.
+Exprs arbitrary_arguments(Logic& logic, RecursionId recursion);
+Exprs arbitrary_results(Logic& logic, RecursionId recursion);
+/// Returns hooks that fill the level, which must outlive them. Without a reader, fields are those of the input.
+Hooks recording(Logic& logic, Level& into, Reader read = {});
+Level level_of(Logic& logic, RecursionId recursion, Exprs arguments, Reader read = {});
+
+/// Returns the holder at which a chain of reads begins.
+Expr origin_of(const Logic& logic, Expr e);
+
+}  // namespace heapsum::unfold

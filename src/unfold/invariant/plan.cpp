@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+// Chooses the root of each recursion, and checks that the invariant can be evaluated one level at a time.
+#include <heapsum/unfold/plan.hpp>
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include <heapsum/syntax/assumptions.hpp>
+
+#include "invariant/level.hpp"
+#include "invariant/recursions.hpp"
+
+namespace heapsum::unfold {
+namespace {
+
+class Planner {
+ public:
+  Planner(const syntax::Program& program, Plan& plan) : program_(program), plan_(plan), logic_(program, plan) {}
+
+  void run() {
+    find_levels();
+    if (!choose_roots(0))
+      throw Misfit{fmt::format("has a {} that does not descend along the fields of one {}",
+                               plan_.recursions[stuck_].loop ? "loop" : "recursion",
+                               plan_.recursions[stuck_].loop ? "variable" : "argument"),
+                   start_of(program_, plan_.recursions[stuck_])};
+    std::vector<Recursion> all = std::move(plan_.recursions);
+    plan_.recursions.clear();
+    for (const auto& [id, level] : levels_) plan_.recursions.push_back(all[id]);
+    for (const auto& [id, level] : levels_) add_links(all, id);
+    // With the roots, calls on null and on the same root are inlined, which may meet a limit.
+    for (RecursionId id = 0; id < plan_.recursions.size(); ++id)
+      level_of(logic_, id, arbitrary_arguments(logic_, id));
+    Level top{roots_of_entry()};
+    assume_invariants(logic_, recording(logic_, top), top.arguments);
+  }
+
+ private:
+  Exprs roots_of_entry() {
+    Exprs all{logic_.self};
+    for (const syntax::Parameter& p : program_[program_.entry].parameters) all.push_back(logic_.fresh(p.type.resolved));
+    return all;
+  }
+
+  Hooks without_roots(Level& into) {
+    Hooks hooks = recording(logic_, into);
+    hooks.has_roots = false;
+    return hooks;
+  }
+
+  /// Of the recursions that are called, which need not be all that the call graph has.
+  void find_levels() {
+    Level top{roots_of_entry()};
+    assume_invariants(logic_, without_roots(top), top.arguments);
+    for (std::vector<Level::Call> open = top.calls; !open.empty();) {
+      const RecursionId id = open.back().recursion;
+      open.pop_back();
+      if (levels_.contains(id)) continue;
+      Level& level = levels_.emplace(id, Level{arbitrary_arguments(logic_, id)}).first->second;
+      evaluated(logic_, without_roots(level), id, level.arguments);
+      open.insert(open.end(), level.calls.begin(), level.calls.end());
+      order_.push_back(id);
+    }
+  }
+
+  bool choose_roots(std::size_t done) {
+    if (done == order_.size()) return true;
+    const RecursionId id = order_[done];
+    Recursion& recursion = plan_.recursions[id];
+    if (done >= furthest_) std::tie(furthest_, stuck_) = std::pair(done, id);
+    for (recursion.root = 0; recursion.root < recursion.parameters.size(); ++recursion.root) {
+      if (recursion.parameters[recursion.root].type.kind != syntax::Type::Kind::object) continue;
+      constexpr unsigned kMostTries = 10'000;
+      if (++tries_ > kMostTries) return false;
+      if (descends({order_.begin(), order_.begin() + static_cast<std::ptrdiff_t>(done) + 1}) && choose_roots(done + 1))
+        return true;
+    }
+    return false;
+  }
+
+  /// True if each call among these recursions is on null, on its caller's root or on a chain of fields of that root, and
+  /// if the calls on the same root form no cycle.
+  bool descends(const std::set<RecursionId>& chosen) {
+    std::set<std::pair<RecursionId, RecursionId>> stays;
+    for (const RecursionId id : chosen) {
+      const Level& level = levels_.at(id);
+      const Expr& root = level.arguments[plan_.recursions[id].root];
+      for (const Level::Call& call : level.calls) {
+        if (!chosen.contains(call.recursion)) continue;
+        for (const Leaf& leaf : logic_.leaves(call.arguments[plan_.recursions[call.recursion].root])) {
+          if (is(leaf.value, root)) stays.emplace(id, call.recursion);
+          if (!is(leaf.value, logic_.null) && !is(origin_of(logic_, leaf.value), root)) return false;
+        }
+      }
+    }
+    // Without a cycle, some call always leads to a recursion that makes none.
+    const auto is_last = [&](const auto& call) {
+      return std::ranges::none_of(stays, [&](const auto& next) { return next.first == call.second; });
+    };
+    while (!stays.empty()) {
+      const auto last = std::ranges::find_if(stays, is_last);
+      if (last == stays.end()) return false;
+      stays.erase(last);
+    }
+    return true;
+  }
+
+  void add_links(const std::vector<Recursion>& all, RecursionId id) {
+    for (const Level::Call& call : levels_.at(id).calls)
+      for (const Leaf& leaf : logic_.leaves(call.arguments[all[call.recursion].root]))
+        for (Expr e = leaf.value; logic_.field_of(e) != nullptr; e = e.arg(0))
+          plan_.links.emplace(logic_.field_of(e)->owner, logic_.field_of(e)->slot);
+  }
+
+  const syntax::Program& program_;
+  Plan& plan_;
+  Logic logic_;
+  std::map<RecursionId, Level> levels_;
+  std::vector<RecursionId> order_;
+  std::size_t furthest_ = 0;
+  RecursionId stuck_ = 0;
+  unsigned tries_ = 0;
+};
+
+/// The path is translated into integer arithmetic too.
+std::optional<Misfit> misfit_of_method(const syntax::Program& whole, const syntax::Roles& roles) {
+  const syntax::Program program = syntax::without_assumptions(whole);
+  for (const syntax::MethodId m : methods_of_entry(program, roles))
+    for (const syntax::ExprId e : parts_of(program, roles, program[m].body))
+      if (program[e].type.is_floating() && !program[m].is_library)
+        return Misfit{"is assumed for a method that computes with floating-point numbers", e};
+  return std::nullopt;
+}
+
+}  // namespace
+
+syntax::ExprId start_of(const syntax::Program& program, const Recursion& recursion) {
+  if (!recursion.loop) return program[recursion.method].body;
+  const syntax::Node& node = program[recursion.loop->head.owner].node;
+  if (const auto* loop = std::get_if<syntax::While>(&node)) return loop->condition;
+  return std::get<syntax::Blocks>(node).blocks[recursion.loop->head.index].body;
+}
+
+Result<Plan, Misfit> plan_of(const syntax::Program& program, syntax::Roles roles) {
+  Plan plan{.recursions = recursions_of(program, roles), .roles = std::move(roles)};
+  for (const syntax::ExprId assumption : program.assumptions)
+    for (const syntax::ExprId e : parts_of(program, plan.roles, assumption))
+      if (const auto* call = std::get_if<syntax::Invoke>(&program[e].node)) plan.invariants.insert(call->target);
+  try {
+    Planner(program, plan).run();
+  } catch (Misfit& misfit) {
+    return Failure{std::move(misfit)};
+  }
+  if (auto misfit = misfit_of_method(program, plan.roles)) return Failure{*std::move(misfit)};
+  return plan;
+}
+
+}  // namespace heapsum::unfold

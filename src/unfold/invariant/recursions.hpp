@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds the recursive methods and the loops that the assumptions of a program may run.
+#pragma once
+
+#include <heapsum/unfold/plan.hpp>
+
+namespace heapsum::unfold {
+
+/// Their roots are not chosen yet.
+std::vector<Recursion> recursions_of(const syntax::Program& program, const syntax::Roles& roles);
+
+/// Returns the methods that the entry may run beside its assumptions, itself included.
+std::set<syntax::MethodId> methods_of_entry(const syntax::Program& program, const syntax::Roles& roles);
+
+/// Returns the expression and all its parts that a folded evaluation may visit.
+std::vector<syntax::ExprId> parts_of(const syntax::Program& program, const syntax::Roles& roles,
+                                     syntax::ExprId whole);
+
+}  // namespace heapsum::unfold

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+// The input heap as terms of Z3. A reference is an element of an uninterpreted sort, a field is a function of its holder, and a
+// number is an integer within the range of its type.
+//
+// The constructors fold constants, so that the evaluation of an invariant can skip a branch that is dead.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <unordered_map>
+#include <unordered_set>
+#include <vector>
+
+#include <z3++.h>
+
+#include <heapsum/guard/trace/kinds.hpp>
+#include <heapsum/solver/z3_context.hpp>
+#include <heapsum/unfold/plan.hpp>
+
+namespace heapsum::unfold {
+
+/// A term. It always assigns by copying, because the move assignment of Z3 4.8.12 leaks the old term.
+class Expr : public z3::expr {
+ public:
+  Expr(const z3::expr& e) : z3::expr(e) {}
+  Expr(const Expr&) = default;
+  Expr& operator=(const Expr&) = default;
+  ~Expr() = default;
+};
+using Exprs = std::vector<Expr>;
+
+/// Z3 interns its terms, so equal terms have one address.
+inline bool is(const z3::expr& a, const z3::expr& b) {
+  return static_cast<Z3_ast>(a) == static_cast<Z3_ast>(b);
+}
+
+struct ByAddress {
+  std::size_t operator()(const Expr& e) const { return std::hash<Z3_ast>()(e); }
+  bool operator()(const Expr& a, const Expr& b) const { return is(a, b); }
+};
+/// No result may depend on the order of these.
+template <typename T>
+using ExprMap = std::unordered_map<Expr, T, ByAddress, ByAddress>;
+using ExprSet = std::unordered_set<Expr, ByAddress, ByAddress>;
+
+inline Z3_decl_kind kind_of(const z3::expr& e) { return e.decl().decl_kind(); }
+Exprs operands_of(const Expr& e);
+
+struct Field {
+  z3::func_decl content;
+  syntax::ClassId owner;  // the class that declares it
+  syntax::FieldSlot slot;
+  syntax::Type type;
+  std::size_t number;  // in the order of first use
+  bool is_link;        // a recursion descends along it
+  bool is_ghost;
+};
+
+/// One case of a term that is a tree of `if`.
+struct Leaf {
+  Expr when, value;
+};
+
+class Logic {
+ public:
+  /// The tokens are distinct constants. So many are free for any use; the others are the tags of classes.
+  static constexpr std::size_t kFreeTokens = 200;
+
+  Logic(const syntax::Program& of, const Plan& by);
+
+  [[nodiscard]] z3::context& context() const { return context_; }
+  /// Holds of every input.
+  [[nodiscard]] Expr axioms();
+
+  // Formulas.
+
+  [[nodiscard]] Expr truth(bool value) const { return value ? yes : no; }
+  [[nodiscard]] Expr negated(const Expr& a) const;
+  [[nodiscard]] Expr both(const Expr& a, const Expr& b) const { return all({a, b}); }
+  [[nodiscard]] Expr either(const Expr& a, const Expr& b) const { return any({a, b}); }
+  [[nodiscard]] Expr implies(const Expr& a, const Expr& b) const { return any({negated(a), b}); }
+  [[nodiscard]] Expr all(const Exprs& parts) const { return joined(parts, yes); }
+  [[nodiscard]] Expr any(const Exprs& parts) const { return joined(parts, no); }
+  [[nodiscard]] Expr choose(const Expr& condition, const Expr& a, const Expr& b) const;
+  [[nodiscard]] Expr same(const Expr& a, const Expr& b) const;
+  [[nodiscard]] Expr at_most(const Expr& a, const Expr& b) const;
+  [[nodiscard]] Expr less(const Expr& a, const Expr& b) const { return negated(at_most(b, a)); }
+  [[nodiscard]] std::vector<Leaf> leaves(const Expr& e) const;
+
+  // Values.
+
+  [[nodiscard]] Expr number(std::int64_t value) const { return context_.int_val(value); }
+  [[nodiscard]] Expr default_of(syntax::Type type) const;
+  [[nodiscard]] z3::sort sort_of(syntax::Type type) const;
+  [[nodiscard]] bool is_reference(const Expr& e) const { return z3::eq(e.get_sort(), reference_); }
+  Expr fresh(const z3::sort& sort);
+  Expr fresh(syntax::Type type) { return fresh(sort_of(type)); }
+  z3::func_decl fresh_function(const std::vector<z3::sort>& domain, const z3::sort& range);
+
+  // Objects.
+
+  const Field& field(syntax::ClassId of, syntax::FieldSlot slot);
+  /// Returns null unless the term is the content of a field.
+  [[nodiscard]] const Field* field_of(const Expr& e) const;
+  /// Requires: the holder is not an `if`.
+  [[nodiscard]] Expr content(const Field& f, const Expr& holder) const;
+  /// States that the input may hold the value in a field or parameter of the type.
+  Expr is_input(const Expr& value, syntax::Type type);
+  /// The tag of an object is a token that says its class and its origin.
+  [[nodiscard]] Expr tag_of(const Expr& object) const;
+  [[nodiscard]] bool is_tag(const Expr& e) const { return z3::eq(e.decl(), tag_); }
+  [[nodiscard]] Expr has_tag(const Expr& object, syntax::ClassId of,
+                             guard::Kind::Origin origin) const;
+  /// Returns the classes that an object of the type may have.
+  const std::vector<syntax::ClassId>& subclasses(syntax::ClassId of);
+  Expr is_of(const Expr& object, const std::vector<syntax::ClassId>& classes);
+  [[nodiscard]] const Expr& token(std::size_t i) const { return tokens_[i]; }
+
+  /// An object that the invariant allocates to hold a number. Its identity is never tested, so it is a function of the number.
+  Expr box(const Field& holding, const Expr& number);
+  /// Returns the field that holds the number, or null if the term is not a box.
+  [[nodiscard]] const Field* boxed_in(const Expr& e) const;
+
+  const syntax::Program& program;
+  const Plan& plan;
+
+ private:
+  [[nodiscard]] const Expr& tag(syntax::ClassId of, guard::Kind::Origin origin) const;
+  [[nodiscard]] Expr joined(const Exprs& parts, const Expr& neutral) const;
+
+  solver::Context owned_;
+  z3::context& context_ = *owned_;
+  z3::sort reference_, token_;
+  int names_ = 0;
+  z3::func_decl tag_;
+  Exprs tokens_;
+  std::deque<Field> fields_;
+  std::map<std::pair<syntax::ClassId, syntax::FieldSlot>, const Field*> by_slot_;
+  std::unordered_map<Z3_func_decl, const Field*> by_function_, boxed_;
+  std::map<syntax::ClassId, std::vector<syntax::ClassId>> subclasses_;
+  std::map<std::size_t, z3::func_decl> boxes_;  // by the number of the field
+
+ public:
+  const Expr yes, no, null;
+  /// The entry's receiver, the holder of the static fields, and what a printer returns.
+  const Expr self, statics, printed;
+};
+
+}  // namespace heapsum::unfold

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "path/calls.hpp"
+
+#include <algorithm>
+
+#include <heapsum/semantics/machine.hpp>
+
+namespace heapsum::unfold {
+
+Calls::Calls(Logic& logic, Facts& facts, Ranges& ranges, std::uint32_t levels)
+    : logic_(logic),
+      facts_(facts),
+      ranges_(ranges),
+      levels_(levels),
+      claim_(logic.fresh_function({logic.null.get_sort()}, logic.token(0).get_sort())) {}
+
+Expr Calls::read(const Field& f, const Expr& holder) {
+  const Expr content = logic_.content(f, holder);
+  if (f.is_ghost || !facts_.note(is_read_, content)) return content;
+  facts_.append(reads_, content);
+  facts_.add(logic_.is_input(content, f.type));
+  if (f.is_link && facts_.note(entered_, holder)) facts_.add(claim(holder, 0));
+  return content;
+}
+
+Expr Calls::claim(const Expr& object, std::size_t token) const { return claim_(object) == logic_.token(token); }
+
+std::size_t Calls::index_of(const Expr& root) {
+  if (facts_.note(by_root_, root, subtrees_.size())) facts_.append(subtrees_, Subtree{root});
+  return by_root_.at(root);
+}
+
+const Subtree* Calls::subtree_at(const Expr& root) const {
+  const auto found = by_root_.find(root);
+  return found == by_root_.end() || subtrees_[found->second].calls.empty() ? nullptr : &subtrees_[found->second];
+}
+
+Exprs Calls::compared_with(const Expr& e) const {
+  const auto found = compared_.find(e);
+  return found == compared_.end() ? Exprs{} : found->second;
+}
+
+std::uint32_t Calls::levels_left(const Call& call) const {
+  return levels_ == semantics::kUnbounded ? levels_ : levels_ + 1 - call.level;
+}
+
+/// An error makes the whole invariant false, also under a negation. So the input must not get there.
+Hooks Calls::hooks(const Expr& live, std::uint32_t level) {
+  return {
+      .read = reader(),
+      .call = [=, this](RecursionId id, const Exprs& arguments, const Expr& guard) {
+        return wait({id, arguments, logic_.both(live, guard), {}}, level + 1);
+      },
+      .fail = [=, this](const Site&, const Expr& guard) { facts_.add(logic_.negated(logic_.both(live, guard))); },
+      .is_object = [this](const Expr& e) { return is_object(e); },
+      .compare = [this](const Expr& a, const Expr& b) {
+        for (const auto& [one, other] : {std::pair(a, b), std::pair(b, a)}) {
+          facts_.note(compared_, one, Exprs{});
+          facts_.append(compared_.at(one), other);
+        }
+      }};
+}
+
+// RULE   unfold/wait                                         ours
+//   from   (F W g f(a…))                  the invariant calls f on level n under the guard g; the root of a… is not null
+//   to     (F ∧ (g ⇒ λ) ∧ (λ ⇒ ρ)  W + (λ f a… n v)  v)      λ and v are new constants, and ρ is by unfold/prune
+//   also   an equal call of W on that level is used again
+//          (F ∧ ¬g  W  0) if n > k
+Exprs Calls::wait(const Level::Call& made, std::uint32_t level) {
+  const Recursion& recursion = logic_.plan.recursions[made.recursion];
+  if (level > levels_) {
+    facts_.add(logic_.negated(made.guard));
+    Exprs none;
+    for (const syntax::Type type : recursion.results) none.push_back(logic_.default_of(type));
+    return none;
+  }
+  Subtree& subtree = subtrees_[index_of(made.arguments[recursion.root])];
+  auto known = std::ranges::find_if(subtree.calls, [&](std::size_t i) {
+    const Call& c = calls_[i];
+    return c.recursion == made.recursion && c.level == level && std::ranges::equal(c.arguments, made.arguments, ByAddress());
+  });
+  if (known == subtree.calls.end()) {
+    facts_.append(subtree.calls, calls_.size());
+    known = subtree.calls.end() - 1;
+    const Call& call = facts_.append(
+        calls_, Call{{made.recursion, made.arguments, logic_.fresh(logic_.yes.get_sort()), arbitrary_results(logic_, made.recursion)}, level});
+    for (std::size_t i = 0; i < call.results.size(); ++i)
+      if (call.results[i].is_int()) facts_.add(logic_.is_input(call.results[i], recursion.results[i]));
+    facts_.add(logic_.implies(call.guard, logic_.negated(logic_.same(subtree.root, logic_.null))));
+    if (subtree.is_awake) {
+      due_.push_back(*known);
+    } else {
+      facts_.add(logic_.implies(call.guard, ranges_.of(call, levels_left(call), reader())));
+    }
+  }
+  Call& call = calls_[*known];
+  facts_.append(call.sources, made.guard);
+  facts_.add(logic_.implies(made.guard, call.guard));
+  return call.results;
+}
+
+// RULE   unfold/unfold                                       ours
+//   from   (F  W + (λ f a… n v))          the root of a… is awake
+//   to     (F′ ∧ (λ ⇒ v = e ∧ no error)  W′)       e is the body of f on the input heap, merged; its calls go by unfold/wait
+void Calls::unfold_due() {
+  while (!due_.empty()) {
+    const Call& call = calls_[due_.front()];
+    due_.pop_front();
+    ++unfoldings_;
+    const Exprs results = evaluated(logic_, hooks(call.guard, call.level), call.recursion, call.arguments);
+    for (std::size_t i = 0; i < results.size(); ++i)
+      facts_.add(logic_.implies(call.guard, logic_.same(call.results[i], results[i])));
+  }
+}
+
+// RULE   unfold/wake                                         ours
+//   from   (F W t)                        the method reads, writes, tests or compares t, or the invariant reads it outside its recursions
+//   to     (F′ W′)                        t is awake, and unfold/unfold applies to each call on it
+void Calls::wake(const Expr& object) {
+  Subtree& subtree = subtrees_[index_of(object)];
+  if (std::exchange(subtree.is_awake, true)) return;
+  facts_.on_pop([&subtree] { subtree.is_awake = false; });
+  due_.assign(subtree.calls.begin(), subtree.calls.end());
+  unfold_due();
+}
+
+void Calls::assume(const Exprs& roots) {
+  Exprs holders;
+  Hooks outside = hooks(logic_.yes, 0);
+  outside.read = [&](const Field& f, const Expr& holder) {
+    holders.push_back(holder);
+    return read(f, holder);
+  };
+  assume_invariants(logic_, outside, roots);
+  for (const Expr& holder : holders) wake(holder);
+}
+
+}  // namespace heapsum::unfold

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+// The oracle of a machine whose invariant is unfolded. The solver for deferred sets answers first, as if nothing were assumed.
+// Z3 is asked only where that leaves both sides of a decision open.
+#include <heapsum/unfold/unfolder.hpp>
+
+#include <heapsum/guard/trace/oracle.hpp>
+
+#include "path/completion.hpp"
+#include "path/session.hpp"
+
+namespace heapsum::unfold {
+namespace {
+
+using guard::Fact;
+using guard::Formula;
+using guard::TermId;
+using guard::Trace;
+using semantics::Config;
+
+class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
+ public:
+  TraceUnfolder(Subjects subjects, std::unique_ptr<solver::Solver> of_traces, Limits limits)
+      : subjects_(subjects), inner_(std::move(of_traces)), traces_(*inner_->traces()), limits_(std::move(limits)) {}
+
+  // These do not depend on the invariant.
+
+  guard::Verdict ask(const guard::Path& path, Formula goal) override { return inner_->ask(path, goal); }
+  void about(std::uint32_t place) override { inner_->about(place); }
+  std::vector<bool> refutes(const guard::Path& path, std::span<const Formula> goals) override { return inner_->refutes(path, goals); }
+  TraceOracle* traces() override { return this; }
+  guard::TraceView& view() override { return traces_.view(); }
+  TermId representative(Trace& trace, TermId t) override { return traces_.representative(trace, t); }
+  guard::KindSet kinds(Trace& trace, TermId t) override { return traces_.kinds(trace, t); }
+  bool are_apart(Trace& trace, TermId a, TermId b) override { return traces_.are_apart(trace, a, b); }
+  guard::WriteId next_hit(Trace& trace, TermId t, guard::WriteId w) override { return traces_.next_hit(trace, t, w); }
+  Answer admits(Trace& trace, std::span<const Fact> facts) override { return traces_.admits(trace, facts); }
+  Answer exceeds_bounds(Trace& trace) override { return traces_.exceeds_bounds(trace); }
+  std::optional<Numbers> numbers(Trace& trace) override { return traces_.numbers(trace); }
+  [[nodiscard]] bool may_refute_late() const override { return true; }
+  void set_reporting(bool is_reporting) override { traces_.set_reporting(is_reporting_ = is_reporting); }
+
+  [[nodiscard]] const Costs& costs() const override { return costs_; }
+  [[nodiscard]] const solver::Stats& stats() const override {
+    stats_ = inner_->stats();
+    stats_.counted_work += costs_.work;
+    stats_.z3_seconds += costs_.seconds;
+    return stats_;
+  }
+
+  bool contradicts(Trace& trace, std::span<const Fact> facts) override {
+    if (traces_.contradicts(trace, facts)) return true;
+    if (is_reporting_ || facts.size() != 1 || facts[0].form != Fact::Form::same) return false;
+    asks_for_aliases_ = true;
+    return explored(trace, false, [&](Session& s) {
+      return is_apart(s, s.logic.same(s.mirror.reference(facts[0].a), s.mirror.reference(facts[0].b)));
+    });
+  }
+
+  /// Rule unfold/identify: in a tree with parents, `n.left.up` is `n`.
+  void identify(Trace& trace) override {
+    if (is_reporting_) return;
+    view().follow(trace);
+    const TermId t = view().term_count() - 1;
+    const std::optional<TermId> same = explored(trace, std::optional<TermId>(), [&](Session& s) -> std::optional<TermId> {
+      const Expr own = s.mirror.reference(t);
+      for (const Expr& other : s.calls.compared_with(own))
+        if (const auto y = s.mirror.term_of(other); y && *y < t && s.facts.refutes(s.logic.negated(s.logic.same(own, other)))) return y;
+      return std::nullopt;
+    });
+    if (!same) return;
+    const Fact fact{Fact::Form::same, t, *same};
+    if (!traces_.contradicts(trace, {&fact, 1})) view().append(trace, fact);
+  }
+
+  std::array<Branch, 2> decide(Trace trace, const guard::Path& path, Formula f) override {
+    const Trace before{trace.newest};
+    std::array<Branch, 2> sides = traces_.decide(std::move(trace), path, f);
+    if (is_reporting_ || sides[0].answer == Answer::unsat || sides[1].answer == Answer::unsat) return sides;
+    view().follow(before);
+    const std::optional<Fact> fact = view().fact_of(f);
+    const bool is_alias_test = fact && fact->form != Fact::Form::among && fact->b != guard::kNullTerm;
+    const std::optional<std::size_t> refuted = explored(before, std::optional<std::size_t>(), [&](Session& s) { return refuted_side(s, f); });
+    if (!refuted) return sides;
+    sides[*refuted] = {.path = path};
+    // The other side is not asked for, so a path without any input could go on for ever.
+    constexpr std::uint32_t kLongTrace = 1000;
+    if (before.newest->size > kLongTrace && explored(before, false, [](Session& s) { return s.facts.check() == Answer::unsat; }))
+      sides[1 - *refuted] = {.path = path};
+    sides[1 - *refuted].is_shown = !is_alias_test;
+    return sides;
+  }
+
+  Answer confirm(const Config& ended) override {
+    return explored(ended.trace, Answer::unknown, [&](Session& s) {
+      Completion completion(s.logic, s.facts, s.calls, &s.existence);
+      const Answer answer = completion.run(limits_.levels);
+      if (answer == Answer::unsat) ++costs_.refuted;
+      if (answer == Answer::sat) ++costs_.confirmed;
+      if (answer == Answer::sat && !completion.unfolded().empty()) {
+        ++costs_.completed;
+        s.existence.learn(s.facts.model(), s.calls, completion.unfolded());
+      }
+      costs_.unfoldings = s.calls.unfoldings();
+      costs_.lemmas = s.existence.count();
+      return answer;
+    });
+  }
+
+  /// Z3's models depend on all that a context has seen, so each input gets a context of its own.
+  std::optional<semantics::InputHeap> input_of(const Config& ended, const solver::Limits& limits) override {
+    std::unique_ptr<Session> own;
+    return in_session(own, {{limits_.levels, limits}, for_reports_, ended.trace}, std::optional<semantics::InputHeap>(), completed_input);
+  }
+
+  std::vector<FoldedCall> folded(const Config& ended, const Names& names) override {
+    return reported(ended.trace, std::vector<FoldedCall>(), [&](Session& s) { return folded_calls(s, names); });
+  }
+
+  Answer takes(const Config& ended, const semantics::InputHeap& input, const semantics::Value& returned) override {
+    return explored(ended.trace, Answer::unknown, [&](Session& s) { return takes_input(s, input, {ended.outcome().value, returned}); });
+  }
+
+ private:
+  struct Setting {
+    Limits limits;
+    Costs& costs;
+    const Trace& trace;
+  };
+
+  /// Returns `otherwise` if Z3 was interrupted, or the path has what the facts cannot say. The session is then started again.
+  template <typename T, typename Ask>
+  T in_session(std::unique_ptr<Session>& session, const Setting& setting, T otherwise, const Ask& ask) {
+    if (setting.limits.of_solver.budget.is_over()) return otherwise;
+    try {
+      if (!session) session = std::make_unique<Session>(subjects_, view(), setting.limits, setting.costs, ranges_);
+      if (!ranges_ && !session->facts.is_stopped()) ranges_ = session->ranges.table();
+      session->mirror.follow(setting.trace);
+      return ask(*session);
+    } catch (const z3::exception&) {
+    } catch (const Misfit&) {
+    }
+    session.reset();
+    view().follow(setting.trace);
+    return otherwise;
+  }
+
+  template <typename T, typename Ask>
+  T explored(const Trace& trace, T otherwise, const Ask& ask) {
+    return in_session(exploring_, {limits_, costs_, trace}, std::move(otherwise), ask);
+  }
+
+  /// A report has a session of its own, so that it changes neither the work nor the speed of the exploration. A path that was
+  /// found in time is described even a moment after the deadline.
+  template <typename T, typename Ask>
+  T reported(const Trace& trace, T otherwise, const Ask& ask) {
+    constexpr std::chrono::milliseconds kMoment{500};
+    solver::Limits limits = limits_.of_solver;
+    limits.budget = limits.budget.extended(kMoment);
+    limits.budget.account = nullptr;
+    return in_session(reporting_, {{limits_.levels, limits}, for_reports_, trace}, std::move(otherwise), ask);
+  }
+
+  static bool is_apart(Session& s, const Expr& equation) {
+    if (s.apart.contains(equation)) return true;
+    return s.facts.refutes(equation) && s.facts.note(s.apart, equation);
+  }
+
+  /// The order of the queries depends on the test alone, since a path without any valid input refutes both sides.
+  std::optional<std::size_t> refuted_side(Session& s, Formula f) {
+    const Expr test = s.mirror.image(f);
+    const bool is_negated = kind_of(test) == Z3_OP_NOT;
+    const Expr plain = is_negated ? s.logic.negated(test) : test;
+    if (s.apart.contains(plain) || s.facts.refutes(plain)) return is_negated ? 1 : 0;
+    if (s.facts.refutes(s.logic.negated(plain))) return is_negated ? 0 : 1;
+    if (asks_for_aliases_) tell_apart(s);
+    return std::nullopt;
+  }
+
+  /// Before a fork, one query tells the objects on the path apart for both sides.
+  void tell_apart(Session& s) {
+    Exprs objects;
+    for (const Subtree& subtree : s.calls.subtrees()) {
+      if (!subtree.is_awake || subtree.calls.empty() || !s.calls.is_object(subtree.root)) continue;
+      if (s.facts.note(s.told_apart, subtree.root)) objects.push_back(subtree.root);
+    }
+    for (const Expr& one : objects) {
+      Exprs equations;
+      for (const Expr& other : s.distinct) equations.push_back(s.logic.same(one, other));
+      if (!s.facts.refutes(s.logic.any(equations))) continue;
+      for (const Expr& other : s.distinct) {
+        s.facts.note(s.apart, s.logic.same(one, other));
+        s.facts.note(s.apart, s.logic.same(other, one));
+      }
+      s.facts.append(s.distinct, one);
+    }
+  }
+
+  Subjects subjects_;
+  std::unique_ptr<solver::Solver> inner_;
+  TraceOracle& traces_;
+  Limits limits_;
+  Costs costs_, for_reports_;
+  std::shared_ptr<const Ranges::Table> ranges_;
+  std::unique_ptr<Session> exploring_, reporting_;
+  bool is_reporting_ = false;
+  bool asks_for_aliases_ = false;  // the method reads behind writes
+  mutable solver::Stats stats_;
+};
+
+}  // namespace
+
+std::unique_ptr<Unfolder> make_unfolder(Subjects subjects, std::unique_ptr<solver::Solver> of_traces, Limits limits) {
+  return std::make_unique<TraceUnfolder>(subjects, std::move(of_traces), std::move(limits));
+}
+
+}  // namespace heapsum::unfold
