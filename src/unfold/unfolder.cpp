@@ -22,6 +22,7 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
   TraceUnfolder(Subjects subjects, std::unique_ptr<solver::Solver> of_traces, Limits limits)
       : subjects_(subjects), inner_(std::move(of_traces)), traces_(*inner_->traces()), limits_(std::move(limits)) {}
 
+  ~TraceUnfolder() override { if (!std::getenv("DBG")) return; std::fprintf(stderr, "DBG completed %lu refuted %lu lemmas %lu unfoldings %lu;", costs_.completed, costs_.refuted, costs_.lemmas, costs_.unfoldings); const char* n[] = {"derive", "decide", "alias", "identify", "confirm", "tell"}; for (int p = 0; p < 6; ++p) std::fprintf(stderr, " %s u%ld/%.2f s%ld/%.2f", n[p], g_count[p][0], g_time[p][0], g_count[p][1], g_time[p][1]); std::fprintf(stderr, "\n"); }  // TUNING
   // These do not depend on the invariant.
 
   guard::Verdict ask(const guard::Path& path, Formula goal) override { return inner_->ask(path, goal); }
@@ -62,6 +63,7 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
     view().follow(trace);
     const TermId t = view().term_count() - 1;
     const std::optional<TermId> same = explored(trace, std::optional<TermId>(), [&](Session& s) -> std::optional<TermId> {
+      Phase ph(3);  // TUNING
       const Expr own = s.mirror.reference(t);
       for (const Expr& other : s.calls.compared_with(own))
         if (const auto y = s.mirror.term_of(other); y && *y < t && s.facts.refutes(s.logic.negated(s.logic.same(own, other)))) return y;
@@ -92,6 +94,7 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
 
   Answer confirm(const Config& ended) override {
     return explored(ended.trace, Answer::unknown, [&](Session& s) {
+      Phase ph(4);  // TUNING
       Completion completion(s.logic, s.facts, s.calls, &s.existence);
       const Answer answer = completion.run(limits_.levels);
       if (answer == Answer::unsat) ++costs_.refuted;
@@ -161,12 +164,14 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
   }
 
   static bool is_apart(Session& s, const Expr& equation) {
+    Phase ph(2);  // TUNING
     if (s.apart.contains(equation)) return true;
     return s.facts.refutes(equation) && s.facts.note(s.apart, equation);
   }
 
   /// The order of the queries depends on the test alone, since a path without any valid input refutes both sides.
   std::optional<std::size_t> refuted_side(Session& s, Formula f) {
+    Phase ph(1);  // TUNING
     const Expr test = s.mirror.image(f);
     const bool is_negated = kind_of(test) == Z3_OP_NOT;
     const Expr plain = is_negated ? s.logic.negated(test) : test;
@@ -178,6 +183,7 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
 
   /// Before a fork, one query tells the objects on the path apart for both sides.
   void tell_apart(Session& s) {
+    Phase ph(5);  // TUNING
     Exprs objects;
     for (const Subtree& subtree : s.calls.subtrees()) {
       if (!subtree.is_awake || subtree.calls.empty() || !s.calls.is_object(subtree.root)) continue;

@@ -141,7 +141,12 @@ class Evaluator {
   Expr of(const syntax::Arithmetic& e) {
     const Expr a = value(e.left), b = value(e.right);
     if (!is_dead() && may_fail(e)) fail_if(logic_.same(b, logic_.number(0)), OutcomeKind::division_by_zero);
-    return is_dead() ? logic_.no : computed(logic_, e, type_of(at_), {a, b});
+    if (is_dead()) return logic_.no;
+    const Expr result = computed(logic_, e, type_of(at_), {a, b});
+    const Expr exact = unwrapped(result);
+    if (!hooks_.may_wrap || is(exact, result)) return result;
+    const Expr overflows = logic_.negated(logic_.is_input(exact, type_of(at_)));
+    return hooks_.may_wrap(at_, logic_.both(state_.guard, overflows)) ? result : exact;
   }
 
   Expr of(const syntax::Equal& e) {

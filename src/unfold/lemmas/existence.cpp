@@ -11,7 +11,7 @@ constexpr std::uint32_t kMostLevelsOfLemma = 64;
 
 /// Makes the rewriter or valuation put the actual calls in the place of the pattern's.
 template <typename Substitution>
-void bind(Substitution& into, const std::vector<Level::Call>& formal, const std::vector<Level::Call>& actual) {
+void put_calls(Substitution& into, const std::vector<Level::Call>& formal, const std::vector<Level::Call>& actual) {
   for (std::size_t i = 0; i < formal.size(); ++i) {
     into.put(formal[i].arguments, actual[i].arguments);
     into.put(formal[i].results, actual[i].results);
@@ -121,7 +121,7 @@ class Existence::Lesson {
   const Lemma& lemma_for(const std::vector<Level::Call>& calls, std::uint32_t levels) {
     Pattern& pattern = pattern_of(calls);
     Valuation value(logic_, model_);
-    bind(value, pattern.calls, calls);
+    put_calls(value, pattern.calls, calls);
     for (const Lemma& lemma : pattern.lemmas)
       if (lemma.levels <= levels && value.holds(lemma.formula)) return lemma;
     // A root is tried once, which also ends a cycle.
@@ -158,7 +158,7 @@ class Existence::Lesson {
       for (const Level::Call& call : child) values.push_back(values_of(call, value));
       const Lemma& lemma = lemma_for(values, levels - 1);
       Rewriter instance(logic_);
-      bind(instance, pattern_of(child).calls, child);
+      put_calls(instance, pattern_of(child).calls, child);
       conjuncts.push_back(instance(lemma.formula));
       conjuncts.push_back(logic_.negated(logic_.same(root_of(child[0]), logic_.null)));
       if (lemma.sets_links) subject.new_roots.push_back(root_of(child[0]));

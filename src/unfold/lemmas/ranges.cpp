@@ -108,11 +108,36 @@ class Derivation {
     return row;
   }
 
+  /// Returns the operations that may overflow. The proof for one uses only the calls before it, which have ended normally.
+  std::set<syntax::ExprId> wrapping(RecursionId id) {
+    const Scope scope(facts_);
+    Level level{measures_[id].level.arguments};
+    std::set<syntax::ExprId> found;
+    Hooks hooks = recording(logic_, level);
+    hooks.may_wrap = [&](syntax::ExprId at, const Expr& overflows) {
+      const Scope before(facts_);
+      facts_.add(level.types(logic_, id));
+      assume_calls(level, rows.back());
+      if (!facts_.refutes(overflows)) found.insert(at);
+      return true;
+    };
+    evaluated(logic_, hooks, id, level.arguments);
+    return found;
+  }
+
   std::vector<Row> rows;  // by the number of levels
 
  private:
   [[nodiscard]] CaseRange unbounded(RecursionId id) const {
     return {true, std::vector(measures_[id].quantities.size(), kNoBound)};
+  }
+
+  void assume_calls(const Level& level, const Row& of_calls) {
+    for (const Level::Call& call : level.calls) {
+      const Ranges::Measures& callee = measures_[call.recursion];
+      const Expr lemma = lemma_of(logic_, callee, of_calls[call.recursion]);
+      facts_.add(logic_.implies(call.guard, instance_of(logic_, lemma, callee, call, {})));
+    }
   }
 
   template <typename Ask>
@@ -122,11 +147,7 @@ class Derivation {
     facts_.add(m.level.types(logic_, id));
     facts_.add(m.level.ends_normally(logic_));
     for (std::size_t i = 0; i < m.results.size(); ++i) facts_.add(logic_.same(m.results[i], m.level.results[i]));
-    for (const Level::Call& call : m.level.calls) {
-      const Ranges::Measures& callee = measures_[call.recursion];
-      const Expr lemma = lemma_of(logic_, callee, of_calls[call.recursion]);
-      facts_.add(logic_.implies(call.guard, instance_of(logic_, lemma, callee, call, {})));
-    }
+    assume_calls(m.level, of_calls);
     for (std::size_t c = 0; c < m.cases.size(); ++c) {
       const Scope of_case(facts_);
       facts_.add(m.cases[c]);
@@ -188,6 +209,7 @@ class Derivation {
 /// The last row holds for any number of levels, unless there is one for each number up to the bound.
 struct Ranges::Table {
   std::vector<Row> rows;
+  std::vector<std::set<syntax::ExprId>> wrapping;  // by recursion
 };
 
 Expr is_positive(const Logic& logic, const Expr& result) {
@@ -206,7 +228,13 @@ Ranges::Ranges(Logic& logic, const Limits& limits, Costs& costs, std::shared_ptr
   bool grows = true;
   for (std::uint32_t levels = 1; grows && levels <= rows; ++levels) grows = derivation.deepen();
   if (grows && rows < limits.levels) derivation.rows.push_back(derivation.for_any_depth());
-  table_ = std::make_shared<const Table>(Table{std::move(derivation.rows)});
+  Table table{derivation.rows, {}};
+  for (RecursionId id = 0; id < measures_.size(); ++id) table.wrapping.push_back(derivation.wrapping(id));
+  table_ = std::make_shared<const Table>(std::move(table));
+}
+
+bool Ranges::may_wrap(RecursionId recursion, syntax::ExprId operation) const {
+  return table_->wrapping[recursion].contains(operation);
 }
 
 Expr Ranges::of(const Level::Call& call, std::uint32_t levels, const Reader& read) {

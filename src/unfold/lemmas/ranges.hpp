@@ -23,6 +23,8 @@ class Ranges {
 
   /// Holds of each call on the input whose root is not null, and that ends normally within so many levels.
   Expr of(const Level::Call& call, std::uint32_t levels, const Reader& read);
+  /// False if the operation overflows in no call of the recursion on the input. Z3 is several times faster without that case.
+  [[nodiscard]] bool may_wrap(RecursionId recursion, syntax::ExprId operation) const;
   [[nodiscard]] const std::shared_ptr<const Table>& table() const { return table_; }
 
   /// The cases and quantities of a recursion, over the arguments of its level and over results of their own.

@@ -16,7 +16,7 @@ Expr absolute(const Logic& logic, const Expr& a, guard::NumberType width);
 /// Returns the low bits of the number, extended as the type says.
 Expr narrowed(const Logic& logic, const Expr& a, guard::NumberType type);
 
-/// Returns the exact value from which the term was wrapped, or the term itself. It is for display.
+/// Returns the exact value from which the term was wrapped, or else the term itself.
 Expr unwrapped(const Expr& e);
 
 }  // namespace heapsum::unfold

@@ -66,7 +66,7 @@ struct Leaf {
 class Logic {
  public:
   /// The tokens are distinct constants. So many are free for any use; the others are the tags of classes.
-  static constexpr std::size_t kFreeTokens = 200;
+  static constexpr std::size_t kFreeTokens = 64;
 
   Logic(const syntax::Program& of, const Plan& by);
 

@@ -107,7 +107,9 @@ void Calls::unfold_due() {
     const Call& call = calls_[due_.front()];
     due_.pop_front();
     ++unfoldings_;
-    const Exprs results = evaluated(logic_, hooks(call.guard, call.level), call.recursion, call.arguments);
+    Hooks within = hooks(call.guard, call.level);
+    within.may_wrap = [&](syntax::ExprId at, const Expr&) { return ranges_.may_wrap(call.recursion, at); };
+    const Exprs results = evaluated(logic_, within, call.recursion, call.arguments);
     for (std::size_t i = 0; i < results.size(); ++i)
       facts_.add(logic_.implies(call.guard, logic_.same(call.results[i], results[i])));
   }

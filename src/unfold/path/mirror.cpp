@@ -12,6 +12,8 @@ namespace heapsum::unfold {
 using guard::Fact;
 using guard::Term;
 
+constexpr std::int64_t kLargestInt = std::numeric_limits<std::int32_t>::max();
+
 Mirror::Mirror(Logic& logic, Facts& facts, Calls& calls, const guard::Terms& terms, guard::TraceView& view)
     : logic_(logic),
       facts_(facts),
@@ -224,7 +226,27 @@ Expr Mirror::number_of(const guard::NumberNode& node) {
   if (node.kind == if_then_else) return logic_.choose(formula(node.condition), a, number(node.right));
   if (node.kind == convert) return narrowed(logic_, a, node.type);
   if (node.kind == absolute) return unfold::absolute(logic_, a, node.type);
-  return applied(logic_, node.kind, node.type, {a, number(node.right)});
+  const Expr b = number(node.right), result = applied(logic_, node.kind, node.type, {a, b}), exact = unwrapped(result);
+  const bool is_sum = node.kind == add || node.kind == subtract;
+  if (is(exact, result) || (!is_sum && node.kind != multiply)) return result;
+  // Sizes and heights are small, and Z3 is several times faster without the case of an overflow.
+  const auto left = magnitude_of(a), right = left ? magnitude_of(b) : std::nullopt;
+  const std::int64_t most = !right ? kLargestInt + 1 : is_sum ? *left + *right : *left * *right;
+  if (most > kLargestInt) return result;
+  facts_.note(magnitudes_, exact, most);
+  return exact;
+}
+
+/// Returns a bound on the absolute value that is below 2^31, if the facts have one.
+std::optional<std::int64_t> Mirror::magnitude_of(const Expr& number) {
+  constexpr std::int64_t kSmall = 1 << 24;
+  if (std::int64_t value = 0; number.is_numeral_i64(value))
+    return value >= -kLargestInt && value <= kLargestInt ? std::optional(std::abs(value)) : std::nullopt;
+  if (!magnitudes_.contains(number)) {
+    const Expr is_small = logic_.both(logic_.at_most(logic_.number(-kSmall), number), logic_.at_most(number, logic_.number(kSmall)));
+    facts_.note(magnitudes_, number, facts_.refutes(logic_.negated(is_small)) ? std::optional(kSmall) : std::nullopt);
+  }
+  return magnitudes_.at(number);
 }
 
 }  // namespace heapsum::unfold

@@ -45,6 +45,7 @@ class Mirror {
 
   void translate(guard::NodeRef root);
   Expr number_of(const guard::NumberNode& node);
+  std::optional<std::int64_t> magnitude_of(const Expr& number);
   Expr formula(guard::Formula f);
   Expr number(guard::NumberTerm t);
 
@@ -65,6 +66,7 @@ class Mirror {
   ExprMap<guard::TermId> by_image_;
   ExprMap<Expr> spellings_;  // of references that equal the root of a call
   std::unordered_map<guard::NodeRef, Expr, guard::NodeHash> images_;
+  ExprMap<std::optional<std::int64_t>> magnitudes_;
   std::vector<guard::NodeRef> stack_;
 };
 
