@@ -104,14 +104,17 @@ void add_cases(CLI::App& run, std::uint32_t& into) {
 
 void add_paths(CLI::App& run, task::Wish& into) {
   const auto read = [&into](const std::vector<std::string>& words) {
-    into.excluded = words != std::vector<std::string>{"not-excluded"};
-    into.first = into.excluded ? read_first("--paths", words, ", not-excluded") : std::nullopt;
+    into.only_failing = words == std::vector<std::string>{"failing"};
+    into.excluded = !into.only_failing && words != std::vector<std::string>{"not-excluded"};
+    into.first =
+        into.excluded ? read_first("--paths", words, ", not-excluded, failing") : std::nullopt;
   };
   run.add_option_function<std::vector<std::string>>(
          "--paths", read,
          "Choose which paths are shown (default all); not-excluded leaves out those that an "
-         "assumption excludes. All are still explored and counted")
-      ->type_name("none|all|first N|not-excluded")
+         "assumption excludes, and failing shows only those that end in an error. All are still "
+         "explored and counted")
+      ->type_name("none|all|first N|not-excluded|failing")
       ->expected(1, 2);
 }
 
@@ -173,6 +176,7 @@ void check_smt(const Run& o) {
   refuse(o.how.mode.policy != semantics::PolicyName::summary, "the paths of this --mode",
          "use --mode summary");
   refuse(o.how.merge != explore::Merge::none, "merged paths", kInJson);
+  refuse(o.wish.only_failing, "--paths failing", "the whole summary has the other paths too");
   refuse(!o.wish.excluded, "--paths not-excluded", "the whole summary has the excluded paths too");
   refuse(o.wish.only_path.has_value(), "a single --path",
          "the whole summary has a condition for each path");

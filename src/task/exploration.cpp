@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <deque>
 #include <iterator>
+#include <map>
 #include <memory>
 #include <utility>
 
@@ -17,6 +18,7 @@
 #include <heapsum/report/path_spool.hpp>
 #include <heapsum/task/description_work.hpp>
 #include <heapsum/task/desk.hpp>
+#include <heapsum/task/larger_inputs.hpp>
 #include <heapsum/task/reasons.hpp>
 
 #include "costs.hpp"
@@ -65,6 +67,8 @@ class Exploration {
     is_shared_ = !in_order && (task.settings.jobs > 1 || hooks.job != nullptr);
     const std::uint32_t desks = in_order ? 1 : task.settings.jobs;
     for (std::uint32_t i = 0; i < desks; ++i) desks_.push_back(std::make_unique<Desk>(task));
+    for (const auto& desk : desks_)
+      larger_inputs_.emplace(desk.get(), std::make_unique<LargerInputs>(task, desk->machine()));
     if (hooks.on_rule) desks_[0]->machine().on_rule(hooks.on_rule);
     if (task.input && !wish.decisions)
       desks_[0]->machine().remember([](const semantics::Event&) { return false; });
@@ -79,6 +83,7 @@ class Exploration {
  private:
   report::PathFinding described(Desk& desk, const Config& ended, report::Formulas formulas) const {
     report::PathFinding path = desk.describe(ended, formulas);
+    larger_inputs_.at(&desk)->mark(ended, path);
     if (const auto input = wish_.witness ? desk.input_of(ended) : std::nullopt)
       path.witness = task_.target.front_end()->described(*input);
     if (hooks_.on_error && semantics::is_error(path.outcome)) hooks_.on_error(path);
@@ -232,6 +237,7 @@ class Exploration {
   report::Writer* writer_;  // null: no path is wished for
   Clock::time_point begin_ = Clock::now();
   std::vector<std::unique_ptr<Desk>> desks_{};  // one a thread
+  std::map<const Desk*, std::unique_ptr<LargerInputs>> larger_inputs_{};
   bool is_shared_ = false;
   report::Tail tail_{};
 };

@@ -6,11 +6,9 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/report/comparison.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/advice.hpp>
 #include <heapsum/task/clauses.hpp>
-#include <heapsum/task/exploration.hpp>
 
 namespace heapsum::task {
 
@@ -50,22 +48,6 @@ std::string stop_text(const Budget& budget, const explore::Result& result) {
     case explore::Stop::finished: break;
   }
   return {};
-}
-
-/// The flags that bound the input heap: "--k 3 and --scope Node=2".
-std::string input_bounds(const Task& task) {
-  std::string text;
-  const auto add = [&](const std::string& flag) { text += (text.empty() ? "" : " and ") + flag; };
-  if (task.bounds.k != semantics::kUnbounded) add(fmt::format("--k {}", task.bounds.k));
-  for (const auto& [name, count] : task.settings.limits.scope)
-    add(fmt::format("--scope {}={}", name, count));
-  return text.empty() ? "--no-symbolic-null" : text;  // a class without objects then has no value
-}
-
-std::string longest(const semantics::Bounds& bounds) {
-  return fmt::format(
-      "--max-array-length {}{}", bounds.array_length,
-      bounds.text_length ? fmt::format(" or --max-string-length {}", *bounds.text_length) : "");
 }
 
 /// The flag, where it is one of Artemis' limits.
@@ -134,6 +116,21 @@ bool is_symbolic(const Task& task) {
 
 }  // namespace
 
+std::string input_bounds(const Task& task) {
+  std::string text;
+  const auto add = [&](const std::string& flag) { text += (text.empty() ? "" : " and ") + flag; };
+  if (task.bounds.k != semantics::kUnbounded) add(fmt::format("--k {}", task.bounds.k));
+  for (const auto& [name, count] : task.settings.limits.scope)
+    add(fmt::format("--scope {}={}", name, count));
+  return text.empty() ? "--no-symbolic-null" : text;  // a class without objects then has no value
+}
+
+std::string longest(const semantics::Bounds& bounds) {
+  return fmt::format(
+      "--max-array-length {}{}", bounds.array_length,
+      bounds.text_length ? fmt::format(" or --max-string-length {}", *bounds.text_length) : "");
+}
+
 std::vector<report::Gap> gaps_of_search(const Task& task, const explore::Result& result,
                                         const BoundKinds& accepted) {
   using enum report::Gap::Kind;
@@ -188,21 +185,6 @@ std::vector<std::string> reasons_of_program(const Task& task) {
   if (is_symbolic(task))
     std::ranges::move(task.target.front_end()->missing_inputs(), std::back_inserter(list));
   return list;
-}
-
-/// It goes by counts, not by the clock. Without a scope, nearly all splits on aliases and on depth are for k.
-std::string advice_on_depth(const Task& task, const report::Tail& tail) {
-  constexpr std::uint64_t kManySplits = 200'000, kQueriesOfSplit = 4;
-  if (task.bounds.k == semantics::kUnbounded || !task.bounds.scope.empty()) return {};
-  const report::Stats& stats = tail.stats;
-  const std::uint64_t splits =
-      report::count_of(stats.splits, "alias") + report::count_of(stats.splits, "depth");
-  const bool is_slow = splits >= kManySplits || (splits > 0 && is_stalled(tail.stop));
-  if (!is_slow || kQueriesOfSplit * splits < report::count_of(stats.queries, "total")) return {};
-  return fmt::format(
-      "heapsum: hint: much of this run went into aliases that only --k {} forces; --k none needs "
-      "none of them, and covers inputs of any depth within --unwind\n",
-      task.bounds.k);
 }
 
 BoundKinds left_out_by(const explore::Result& result) {

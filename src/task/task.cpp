@@ -5,7 +5,6 @@
 
 #include <heapsum/programs/deadline.hpp>
 #include <heapsum/syntax/assumptions.hpp>
-#include <heapsum/task/advice.hpp>
 
 #include "strategy.hpp"
 
@@ -71,19 +70,6 @@ Result<Task, std::string> task_of(const programs::Target& target, const Settings
   if (limits_aliases(target.program)) return with_strategy(task, Invariant::run);
   return settings.invariant == Invariant::search ? with_strategy(task, Invariant::search)
                                                  : with_cheaper_strategy(task);
-}
-
-std::string advice_on_invariant(const Task& task, const report::Tail& tail) {
-  const syntax::Program& program = task.program();
-  const bool is_limited = !tail.complete() && tail.stop != explore::Stop::interrupted;
-  const bool may_search = syntax::has_assumptions(program) && !limits_aliases(program) &&
-                          program.by_contract.empty() &&
-                          task.settings.merge == explore::Merge::none;
-  if (!is_limited || !may_search || task.searched_for ||
-      tail.stats.excluded <= tail.stats.complete + tail.stats.cut)
-    return {};
-  return "heapsum: hint: most paths of this run were excluded; --mode lazier# --invariant search "
-         "follows only the paths that a valid input takes\n";
 }
 
 report::Options shown_options(const Task& task) {

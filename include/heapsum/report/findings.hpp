@@ -178,6 +178,11 @@ struct PathLog {
     std::uint32_t number = 0;
     Equation assignment;
   };
+  /// A write that a later one hides. It has no number, and only text shows it.
+  struct Overwritten {
+    std::uint32_t after = 0, by = 0;  // the numbers of writes
+    Equation assignment;
+  };
   std::vector<Write> writes{};
   std::string result{};
   std::vector<Equation> definitions{};  // of short names
@@ -190,11 +195,18 @@ struct PathLog {
   bool has_heap = false;        // the finding has the guarded heap
   std::string
       forced_alias{};  // an access path that is too long for --k, unless it has an alias on its way
+  std::vector<Overwritten> overwritten{};  // a few, in order
 };
 
 /// One input that takes a path, and the heap that its concrete run leaves.
 struct PathExample {
   HeapPicture before, after;
+};
+
+/// A bound that keeps larger inputs out of a path.
+struct BindingBound {
+  std::string option;      // "--k 3"
+  bool is_certain = true;  // false: the solver cannot tell whether such an input takes the path
 };
 
 struct PathFinding {
@@ -206,7 +218,7 @@ struct PathFinding {
   std::string bound;                   // cut: "k", "unwind of method C.m", "unwind of loop"
   std::optional<PlaceInSource> where;  // where it ended, unless returned
   bool certain = true;                 // false: rests on a query that was answered `unknown`
-  bool heaps_left_out = false;         // larger inputs were left out on this path
+  bool heaps_left_out = false;         // a larger input may take this path
   std::vector<std::string> condition;  // conjuncts; empty: every input
   std::vector<FlowsThatMet> met{};     // where somebody asked for them
   std::vector<Decision> decisions;
@@ -218,6 +230,7 @@ struct PathFinding {
   /// The access paths in its texts that end in a private field of the JDK, such as "this.map.table".
   std::vector<std::string> library_fields{};
   std::optional<PathExample> example{};  // with Formulas::illustrated
+  std::optional<BindingBound> left_out_by{};  // after task::LargerInputs::mark
 };
 
 struct Options {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Advice on the options that go with a scope and an invariant. An empty string means that there is none.
+// Advice on the options of a run. An empty string means that there is none.
 #pragma once
 
 #include <string>
@@ -12,7 +12,8 @@ namespace heapsum::task {
 /// Says why the default --k applies although the user gave a scope, if it keeps out heaps of that scope.
 std::string note_on_scope(const Task& task);
 
-/// Suggests the search if a limit has stopped a run whose paths the invariant has mostly excluded.
-std::string advice_on_invariant(const Task& task, const report::Tail& tail);
+/// Names faster options for a run that was slow or that a limit stopped. They must avoid the work that took most of the run,
+/// and must win a brief trial at smaller bounds.
+std::string advice_on_speed(const Task& task, const report::Tail& tail);
 
 }  // namespace heapsum::task

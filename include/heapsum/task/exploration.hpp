@@ -27,8 +27,10 @@ struct Wish {
   bool decisions = true;                     // of a concrete run: false where nobody looks at them
   std::uint32_t cases = 0;                   // of flows that came together on a path, at each place
   bool excluded = true;                      // also the paths that an assumption excludes
+  bool only_failing = false;                 // only those that end in an error
 
   [[nodiscard]] bool has(semantics::OutcomeKind outcome) const {
+    if (only_failing) return semantics::is_error(outcome);
     return excluded || outcome != semantics::OutcomeKind::excluded;
   }
   [[nodiscard]] bool has(std::uint64_t number, semantics::OutcomeKind outcome) const {
@@ -59,8 +61,5 @@ report::Head head_of(const Task& task);
 /// them.
 report::Tail explored(const Task& task, const Wish& wish, const Hooks& hooks,
                       report::Writer* writer = nullptr);
-
-/// Returns a hint at --k none if the cases at the bound made the run slow, else the empty string.
-std::string advice_on_depth(const Task& task, const report::Tail& tail);
 
 }  // namespace heapsum::task

@@ -21,6 +21,11 @@ std::vector<report::Gap> gaps_of_search(const Task& task, const explore::Result&
 /// given.
 std::vector<std::string> reasons_of_program(const Task& task);
 
+/// The flags that bound the input heap: "--k 3 and --scope Node=2".
+std::string input_bounds(const Task& task);
+/// The flags that bound its arrays.
+std::string longest(const semantics::Bounds& bounds);
+
 /// The bounds that left something out.
 BoundKinds left_out_by(const explore::Result& result);
 

@@ -18,6 +18,7 @@
 #include <heapsum/task/advice.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/exploration.hpp>
+#include <heapsum/task/larger_inputs.hpp>
 #include <heapsum/task/linking.hpp>
 
 #include "lower.hpp"
@@ -55,6 +56,7 @@ report::PathFinding numbered_as(const report::PathFinding& other, report::PathFi
   path.number = other.number;
   path.witness = other.witness;
   path.printed = other.printed;
+  task::set_left_out(path, other.left_out_by);
   return path;
 }
 
@@ -244,8 +246,7 @@ int explore(const task::Task& task, const options::Run& options,
     return complain(failures, kUsage);
   sink.end(tail);
   if (!finish_all(reports)) return kUsage;
-  fmt::print(stderr, "{}{}{}", task::advice_on_depth(task, tail),
-             task::advice_on_invariant(task, tail), advice_on_size(options, tail, sink.bytes()));
+  fmt::print(stderr, "{}{}", task::advice_on_speed(task, tail), advice_on_size(options, tail, sink.bytes()));
   return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
 }
 

@@ -60,6 +60,8 @@ class DeferredPath {
     if (path.heaps_left_out)
       log.forced_alias = naming_.shown_path(simple_.beyond(machine_.bounds().k));
     log.late_reads = naming_.take_late_reads();
+    if (formulas != Formulas::whole && formulas != Formulas::bare)
+      log.overwritten = lines_.overwritten(simple_, naming_);
     // The heap would repeat such a write for each element.
     if (is_brief(formulas) && simple_.writes_at_symbolic_index()) shown_.sets.clear();
     log.has_heap = !shown_.sets.empty();

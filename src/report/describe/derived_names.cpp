@@ -72,9 +72,12 @@ Naming::PathText Naming::derived(const semantics::AccessPath& p) const {
 std::uint32_t Naming::number_of_write(const semantics::AccessPath& p) const {
   if (!p.derivation || p.derivation->after == 0 || values_->is_inside_value(p)) return 0;
   if (simple_ == nullptr) return p.derivation->after;
+  return writes_up_to(p.derivation->after);
+}
+
+std::uint32_t Naming::writes_up_to(std::uint32_t w) const {
   const std::vector<std::uint32_t>& shown = words_.shown_writes.all();
-  return static_cast<std::uint32_t>(std::ranges::upper_bound(shown, p.derivation->after) -
-                                    shown.begin());
+  return static_cast<std::uint32_t>(std::ranges::upper_bound(shown, w) - shown.begin());
 }
 
 void Naming::explain(const semantics::AccessPath& late_read, const std::string& name) const {
@@ -164,6 +167,14 @@ void Naming::share(std::span<const guard::Formula> parts) {
 std::optional<PathLog::Write> Naming::assignment(std::uint32_t w,
                                                  const semantics::AccessPathPtr& place,
                                                  const semantics::Value& v) {
+  std::optional<Equation> sides = sides_of(place, v);
+  if (!sides) return std::nullopt;
+  words_.shown_writes.push_back(w);
+  return PathLog::Write{static_cast<std::uint32_t>(words_.shown_writes.size()), *std::move(sides)};
+}
+
+std::optional<Equation> Naming::sides_of(const semantics::AccessPathPtr& place,
+                                         const semantics::Value& v) {
   if (values_->is_inside_value(*place)) return std::nullopt;
   assigned_ = place.get();
   const std::size_t internals = internals_shown_;
@@ -173,9 +184,7 @@ std::optional<PathLog::Write> Naming::assignment(std::uint32_t w,
   std::string right = value(v);
   // An enum constant is named after the static field that gets it.
   if (place->base->statics && right == left) return std::nullopt;
-  words_.shown_writes.push_back(w);
-  return PathLog::Write{static_cast<std::uint32_t>(words_.shown_writes.size()),
-                        {std::move(left), std::move(right)}};
+  return Equation{std::move(left), std::move(right)};
 }
 
 std::string Naming::value(const semantics::Value& v) const {

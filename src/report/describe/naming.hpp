@@ -119,6 +119,10 @@ class Naming {
   /// Words write `w` of the log, and gives it the next number. Returns nothing for a field that reports leave out.
   std::optional<PathLog::Write> assignment(std::uint32_t w, const semantics::AccessPathPtr& place,
                                            const semantics::Value& v);
+  /// The same without a number.
+  std::optional<Equation> sides_of(const semantics::AccessPathPtr& place, const semantics::Value& v);
+  /// Counts the writes with a number, up to write `w` of the log.
+  [[nodiscard]] std::uint32_t writes_up_to(std::uint32_t w) const;
   [[nodiscard]] std::string value(const semantics::Value& v) const;
   /// Returns the meanings of the short names so far.
   [[nodiscard]] const std::vector<Equation>& definitions() const;

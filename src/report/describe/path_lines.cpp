@@ -42,4 +42,21 @@ void PathLines::add_rest(SimplePath& path, Naming& naming) {
   path.set_horizon(SIZE_MAX);
 }
 
+std::vector<PathLog::Overwritten> PathLines::overwritten(SimplePath& path, Naming& naming) {
+  std::vector<PathLog::Overwritten> all;
+  const std::vector<SimplePath::Overwritten> hidden = path.overwritten();
+  if (hidden.empty()) return all;
+  const std::size_t definitions = naming.definitions().size();
+  const Journal::Mark before = words_.journal.mark();
+  for (const auto& [line, by] : hidden) {
+    const semantics::deferred::Assignment write = path.write(line);
+    auto sides = naming.sides_of(write.place, write.value);
+    const bool is_plain = naming.definitions().size() == definitions;
+    words_.journal.undo_to(before);
+    if (sides && is_plain && naming.writes_up_to(by) > naming.writes_up_to(by - 1))
+      all.push_back({naming.writes_up_to(line.index), naming.writes_up_to(by), *std::move(sides)});
+  }
+  return all;
+}
+
 }  // namespace heapsum::report

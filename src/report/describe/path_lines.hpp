@@ -20,6 +20,9 @@ class PathLines {
   /// Words the other lines of that path.
   void add_rest(SimplePath& path, Naming& naming);
 
+  /// Words the path's overwritten writes, except those that would need a further short name. It leaves the words as they were.
+  std::vector<PathLog::Overwritten> overwritten(SimplePath& path, Naming& naming);
+
   Words& words() { return words_; }
   [[nodiscard]] const Conditions& conditions() const { return conditions_; }
   [[nodiscard]] const std::vector<PathLog::Write>& writes() const { return writes_; }

@@ -2,6 +2,7 @@
 // Source locations with their expressions, and the subjects of the decisions there.
 #include <heapsum/report/describe.hpp>
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -55,6 +56,27 @@ Tested tested(const FrontEnd& source, ExprId at, DecisionKind kind) {
   return kind == DecisionKind::zero_check && division != nullptr ? division->right : at;
 }
 
+/// The call of an assumed method, if the expression is the `assume` that --assume-method has generated for it.
+const syntax::Invoke* assumed_call(const syntax::Program& program, ExprId at) {
+  const auto* assume = as<syntax::Assume>(program, at);
+  if (assume == nullptr || std::ranges::count(program.assumptions, at) == 0) return nullptr;
+  const auto* unless_null = as<syntax::Or>(program, assume->condition);
+  return as<syntax::Invoke>(program, unless_null != nullptr ? unless_null->right : assume->condition);
+}
+
+/// The source has no such `assume`, so the option stands for it, at the assumed method.
+std::optional<PlaceInSource> place_of_assumption(const FrontEnd& source, ExprId at) {
+  const syntax::Program& program = source.program();
+  const syntax::Invoke* call = assumed_call(program, at);
+  if (call == nullptr || !source.is_users(program[call->target].body)) return std::nullopt;
+  const syntax::Method& method = program[call->target];
+  std::string text = fmt::format("--assume-method {}.{}", source.class_name(method.owner),
+                                 source.method_name(call->target));
+  if (const auto* on = as<syntax::Variable>(program, call->object); on != nullptr && !call->of_class)
+    text += " for " + source.variable_name(on->name);
+  return located(program, method.body, {std::move(text)});
+}
+
 }  // namespace
 
 std::string shown(const PlaceInSource& where) {
@@ -79,7 +101,8 @@ DescribedPlaces::Described& DescribedPlaces::described(ExprId where) {
   const auto [at, added] = described_.try_emplace(where);
   if (added) {
     const FrontEnd::Expression shown = source_->expression(where);
-    at->second = {located(program(), where, shown), shown.is_internal};
+    const auto assumption = place_of_assumption(*source_, where);
+    at->second = {assumption ? *assumption : located(program(), where, shown), shown.is_internal};
   }
   return at->second;
 }

@@ -64,6 +64,15 @@ void write(const std::vector<FlowsThatMet>& met, JsonLine& to) {
   to.close(']');
 }
 
+void write(const BindingBound& bound, JsonLine& to) {
+  to.open('{');
+  to.key("certain");
+  to.truth(bound.is_certain);
+  to.key("option");
+  to.text(bound.option);
+  to.close('}');
+}
+
 /// Gives where the number belongs.
 std::size_t write(const PathFinding& path, Formulas formulas, JsonLine& to) {
   const bool is_whole = formulas == Formulas::whole;
@@ -92,6 +101,10 @@ std::size_t write(const PathFinding& path, Formulas formulas, JsonLine& to) {
   }
   to.key("heaps_left_out");
   to.truth(path.heaps_left_out);
+  if (path.left_out_by) {
+    to.key("left_out_by");
+    write(*path.left_out_by, to);
+  }
   if (!path.met.empty()) {
     to.key("met");
     write(path.met, to);

@@ -202,7 +202,7 @@ std::string example_text(const PathExample& example, const TextStyle& style, con
   const bool is_unchanged = example.before.objects == example.after.objects &&
                             example.before.statics == example.after.statics;
   after.line(is_unchanged ? "the heap of that input is unchanged"
-                          : "the heap that it leaves; objects keep their names from the input");
+                          : "the heap that it leaves");
   if (example.after.roots.size() > example.before.roots.size())
     write_root(example.after.roots.back(), style, after);
   if (!is_unchanged) write_heap(example.after, after);
@@ -301,6 +301,30 @@ void write_lines(Block& block, const auto& entries) {
   }
 }
 
+void write_writes(Block& block, const PathLog& log) {
+  const std::span<const PathLog::Write> writes = log.writes;
+  std::size_t done = 0;
+  for (const auto& [after, by, assignment] : log.overwritten) {
+    write_lines(block, writes.subspan(done, after - done));
+    done = after;
+    block.lines(fmt::format("- {} := {}  (overwritten by write {})", assignment.left,
+                            assignment.right, by),
+                4);
+  }
+  write_lines(block, writes.subspan(done));
+}
+
+void write_bounds(const PathFinding& path, const Ink& ink, std::string& out) {
+  Block block("bound", ink, out);
+  if (const auto& bound = path.left_out_by)
+    block.lines((bound->is_certain ? "larger inputs are left out of this path by "
+                                   : "larger inputs may be left out of this path by ") +
+                    bound->option,
+                2);
+  if (path.log && !path.log->forced_alias.empty())
+    block.lines("--k forces an alias at or before " + path.log->forced_alias, 2);
+}
+
 /// Each case of a read stands under the first.
 void write_late_reads(Block& block, std::span<const Equation> reads) {
   for (const auto& [name, cases] : reads) {
@@ -389,15 +413,12 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
   if (path.log) {
     const std::span<const Equation> definitions = path.log->definitions;
     Block writes("writes", ink, out), where("where", ink, out);
-    write_lines(writes, path.log->writes);
+    write_writes(writes, *path.log);
     write_lines(where,
                 style.verbose ? definitions : definitions.first(path.log->definitions_of_path));
     write_late_reads(where, path.log->late_reads);
   }
-  Block bound("bound", ink, out);
-  if (path.heaps_left_out) bound.line("larger inputs are left out of this path");
-  if (path.log && !path.log->forced_alias.empty())
-    bound.lines("--k forces an alias at or before " + path.log->forced_alias, 2);
+  write_bounds(path, ink, out);
   Block heap("heap", ink, out);
   if (shows_heap(path, style)) {
     write_roots(path, style, ink, out);

@@ -48,7 +48,7 @@ bool ModelSearch::is_stopped() {
 
 bool ModelSearch::assume(Closure& c, const Goal& goal) {
   return std::ranges::all_of(goal.facts, [&](Fact f) { return c.assume(f, 0); }) &&
-         (goal.beyond != Goal::Beyond::k || overflow_.may_exceed_k(c));
+         (goal.beyond != Goal::Beyond::k || overflow_.may_exceed_k(c, goal.term, goal.k));
 }
 
 bool ModelSearch::refutes(Closure& c, const Goal& goal) {
@@ -85,7 +85,8 @@ Outcome ModelSearch::descend(Closure& c, const Goal& goal, Advice& advice) {
       jump_back();
       continue;
     }
-    if (ws_.work > end_ || is_stopped()) return {};
+    if (ws_.work > end_ || advice.splits_left == 0 || is_stopped()) return {};
+    --advice.splits_left;
     push_level(of_closure, split);
   } while (take_next_branch(of_closure, advice));
   return {Outcome::Form::nothing};
@@ -94,9 +95,9 @@ Outcome ModelSearch::descend(Closure& c, const Goal& goal, Advice& advice) {
 Split ModelSearch::split_of_references(Closure& c, const Goal& goal, const Advice& advice) {
   Splits of_closure(ws_, c, end_);
   if (goal.beyond != Goal::Beyond::nothing) {
-    if (const Split split = of_closure.of_definition(ws_.view.term_count() - 1)) return split;
+    if (const Split split = of_closure.of_definition(goal.term)) return split;
     if (const Split split = goal.beyond == Goal::Beyond::k ? overflow_.of_depth(c)
-                                                           : overflow_.of_scope(c, goal.scope))
+                                                           : overflow_.of_scope(c, goal.scope, goal.term))
       return split;
   }
   for (std::size_t i = advice.hard.size(); i-- > 0;) {
@@ -116,8 +117,9 @@ Split ModelSearch::next_split(Closure& c, const Goal& goal, const Advice& advice
   if (split.is_conflict() || !numbers_->holds(c)) return {Split::Kind::conflict};
   if (const Split of_number = numbers_->images.newest_split(c)) return of_number;
   if (split) return split;
-  return Splits(ws_, c).remaining(ws_.view.term_count() -
-                                  (goal.beyond == Goal::Beyond::nothing ? 0 : 1));
+  const TermId newest = ws_.view.term_count() - 1;
+  const bool is_exempt = goal.beyond != Goal::Beyond::nothing && goal.term == newest;
+  return Splits(ws_, c).remaining(is_exempt ? newest : newest + 1);
 }
 
 void ModelSearch::push_level(const Branches& of_closure, const Split& split) {

@@ -20,7 +20,9 @@ struct Goal {
   enum class Beyond : std::uint8_t { nothing, k, scope };
   std::span<const Fact> facts{};
   const guard::Trace* with_test = nullptr;  // the trace with one more test on numbers
-  Beyond beyond = Beyond::nothing;          // the bound that the newest term must exceed
+  Beyond beyond = Beyond::nothing;          // the bound that `term` must exceed
+  TermId term = kNullTerm;
+  std::uint32_t k = 0;
   guard::Signature::Scope scope{};
 };
 
@@ -36,6 +38,7 @@ struct Outcome {
 struct Advice {
   const Closure* like = nullptr;  // a model of the path
   std::vector<Split> hard{};      // the hardest last
+  std::uint64_t splits_left = ~std::uint64_t{0};  // unlike work, they do not depend on earlier queries
 };
 
 /// Each function leaves the closure and the view as they were.
@@ -48,7 +51,9 @@ class ModelSearch {
   bool is_stopped();
   [[nodiscard]] NumberCheck& numbers() const { return *numbers_; }
   Branches branches(Closure& c, const Closure* like = nullptr) { return {ws_, c, overflow_, like}; }
-  bool may_exceed_k(const Closure& c) { return overflow_.may_exceed_k(c); }
+  bool may_exceed_k(const Closure& c, TermId t) {
+    return overflow_.may_exceed_k(c, t, ws_.view.signature.k);
+  }
   void count(const Split& split) { ++splits[static_cast<std::size_t>(split.kind)]; }
 
   /// True if the goal fails without a split.

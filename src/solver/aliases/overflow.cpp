@@ -5,13 +5,12 @@
 
 namespace heapsum::solver::aliases {
 
-bool Overflow::may_exceed_k(const Closure& c) {
-  const guard::Place& newest = ws_.view.terms.back().place;
-  const TermId base = c.find(newest.base);
-  if (newest.access->step == 0 || ws_.view.of_term[base].deepest < ws_.view.signature.k)
-    return false;
-  at_ = newest.base;
-  need_ = ws_.view.signature.k;
+bool Overflow::may_exceed_k(const Closure& c, TermId term, std::uint32_t k) {
+  const guard::Place& read = ws_.view.terms[term].place;
+  const TermId base = c.find(read.base);
+  if (read.access->step == 0 || ws_.view.of_term[base].deepest < k) return false;
+  at_ = read.base;
+  need_ = k;
   why_ = 0;
   deepest_.assign(base + 1, {});
   records_.clear();
@@ -32,7 +31,7 @@ bool Overflow::may_exceed_k(const Closure& c) {
     if (record == records_.end()) record = records_.insert(record, {kinds, 0});
     record->depth = std::max(record->depth, own.if_fresh);
   }
-  return deepest_[base].any >= ws_.view.signature.k;
+  return deepest_[base].any >= k;
 }
 
 Split Overflow::of_depth(Closure& c) {
@@ -56,11 +55,11 @@ Split Overflow::of_depth(Closure& c) {
   return {};
 }
 
-Split Overflow::of_scope(const Closure& c, guard::Signature::Scope scope) {
+Split Overflow::of_scope(const Closure& c, guard::Signature::Scope scope, TermId end) {
   Split first_open;
   Why why = 0;
   std::uint32_t possible = 0, certain = 0;
-  for (TermId t = 0; t + 1 < c.size(); ++t, ++ws_.work) {
+  for (TermId t = 0; t < end; ++t, ++ws_.work) {
     const KindSet counted = ws_.kinds.inputs_of_class(c[t].kinds, scope.of);
     if (counted == kNoKind || !c.is_representative(t)) {
       why |= counted == kNoKind ? ws_.why[t].kinds : ws_.why[t].link;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The search for an input that the bounds leave out: the newest term is fresh on it, and either its base has depth k, or its
+// The search for an input that the bounds leave out: a given term is fresh on it, and either its base has depth k, or its
 // class has no room left in the scope.
 #pragma once
 
@@ -14,12 +14,12 @@ class Overflow {
  public:
   explicit Overflow(Workspace& ws) : ws_(ws) {}
 
-  /// Bounds the depth of each class from above. Returns false if that shows the newest term to be within k.
-  bool may_exceed_k(const Closure& c);
-  /// Returns what keeps the newest term from exceeding k. Requires `may_exceed_k` at the start of the search.
+  /// Bounds the depth of each class from above. Returns false if that shows the term to be within k.
+  bool may_exceed_k(const Closure& c, TermId term, std::uint32_t k);
+  /// Returns what keeps the term from exceeding k. Requires `may_exceed_k` at the start of the search.
   Split of_depth(Closure& c);
-  /// Returns what keeps the other terms from filling the scope.
-  Split of_scope(const Closure& c, guard::Signature::Scope scope);
+  /// Returns what keeps the terms before `end` from filling the scope.
+  Split of_scope(const Closure& c, guard::Signature::Scope scope, TermId end);
   [[nodiscard]] std::uint32_t deepest_if_fresh(TermId t) const { return deepest_[t].if_fresh; }
 
  private:

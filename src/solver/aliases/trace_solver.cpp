@@ -4,6 +4,8 @@
 
 #include <bit>
 
+#include "aliases/excess_terms.hpp"
+#include "aliases/larger_input.hpp"
 #include "aliases/portfolio.hpp"
 #include "grace.hpp"
 
@@ -110,16 +112,27 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     std::array facts{Fact{Fact::Form::is, t, t},
                      Fact{Fact::Form::among, t, ws_.view.terms[t].place.access->all.fresh}};
     Answer answer = Answer::unsat;
-    if (portfolio().search().may_exceed_k(*memo.root))
-      answer = answer_of(portfolio().solve(memo, {.facts = facts, .beyond = Goal::Beyond::k}));
+    const std::uint32_t k = ws_.view.signature.k;
+    if (portfolio().search().may_exceed_k(*memo.root, t))
+      answer = answer_of(
+          portfolio().solve(memo, {.facts = facts, .beyond = Goal::Beyond::k, .term = t, .k = k}));
     const KindSet fresh = facts[1].b;
     for (const guard::Signature::Scope scope : ws_.view.signature.scopes) {
       facts[1].b = ws_.kinds.inputs_of_class(fresh, scope.of);
       if (answer == Answer::unsat && facts[1].b != kNoKind && scope.most < t)
         answer = answer_of(portfolio().solve(
-            memo, {.facts = facts, .beyond = Goal::Beyond::scope, .scope = scope}));
+            memo, {.facts = facts, .beyond = Goal::Beyond::scope, .term = t, .scope = scope}));
     }
     return answer;
+  }
+
+  Answer admits_larger(Trace trace, std::optional<guard::Signature::Scope> scope) override {
+    const std::vector<TermId> candidates = excess_terms_.of(*memo_of(trace).root, scope);
+    if (candidates.empty()) return Answer::unsat;
+    restate_forced_tests(ws_.view, trace);
+    Memo& memo = memo_of(trace);
+    if (memo.is_contradictory || portfolio().refutes(memo, {})) return Answer::unsat;
+    return answer_of(larger_input(ws_, portfolio().search(), *memo.root, {candidates, scope}));
   }
 
   std::optional<Numbers> numbers(Trace& trace) override {
@@ -267,6 +280,7 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
   guard::Terms& terms_;
   ChainOptions options_;
   Workspace ws_;
+  ExcessTerms excess_terms_{ws_};
   Stages exploring_;
   Grace grace_{options_.limits.budget};
   std::unique_ptr<Stages> reporting_;

@@ -51,6 +51,10 @@ class TraceOracle {
   /// Can the newest term be a fresh object that k or a scope leaves out?
   virtual Answer exceeds_bounds(Trace& trace) = 0;
 
+  /// Does an input that exceeds the scope, or else k, satisfy the whole trace with its forced literals? Neither k nor any scope
+  /// restricts that input.
+  virtual Answer admits_larger(Trace trace, std::optional<Signature::Scope> scope) = 0;
+
   /// Requires that the trace decides each term and its kind.
   virtual std::optional<Numbers> numbers(Trace& trace) = 0;
   /// While this is set, queries serve a report: they are not counted, and may end a moment after the deadline.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a printed path says for its readers only: the variables behind its short names, the cases of its reads behind writes,
-// and the aliases that --k forces.
+// its overwritten writes, and the aliases that --k forces.
 #include "describe/simplify/simple_path.hpp"
 
 namespace heapsum::report {
@@ -26,6 +26,24 @@ std::vector<SimplePath::Case> SimplePath::cases_of(const semantics::AccessPath& 
   all.reserve(found->size());
   for (const auto& [when, value] : *found) all.push_back({when, shown(value)});
   return all;
+}
+
+std::vector<SimplePath::Overwritten> SimplePath::overwritten() const {
+  constexpr std::size_t kFew = 4;
+  const WriteLog& log = pass_->log;
+  std::vector<std::uint32_t> all, through_alias;
+  for (std::uint32_t w = 1; w <= log.size() && through_alias.size() < kFew; ++w) {
+    if (log[w].hidden_by == 0 || log[w].holder == guard::kNullTerm) continue;
+    if (all.size() <= kFew) all.push_back(w);
+    if (log[log[w].hidden_by].holder != log[w].holder) through_alias.push_back(w);
+  }
+  std::vector<Overwritten> found;
+  for (const std::uint32_t w : all.size() <= kFew ? all : through_alias) {
+    std::uint32_t by = w;
+    while (by != 0 && log[by].is_hidden) by = log[by].hidden_by;
+    if (by != 0) found.push_back({{Line::Kind::write, w, log[w].events, written(log[w])}, by});
+  }
+  return found;
 }
 
 semantics::AccessPathPtr SimplePath::beyond(std::uint32_t k) {

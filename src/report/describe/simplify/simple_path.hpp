@@ -28,6 +28,10 @@ class SimplePath {
     NameId name = NameTable::kNull;  // of that value, if it has one
     bool operator==(const Line&) const = default;
   };
+  struct Overwritten {
+    Line line;
+    std::uint32_t by;  // a write that is not hidden
+  };
   struct Case {
     guard::Formula guard;
     semantics::Value value;
@@ -43,6 +47,9 @@ class SimplePath {
   /// Replaces `all` by the lines in the order of the program. The fields of an allocated object appear where a term first
   /// could read them, or at the end.
   void list_lines(std::vector<Line>& all) const;
+  /// Returns the program's writes that later ones hide, if they are few. Otherwise it returns the first few that were
+  /// overwritten through another reference, since a reader of the source would not expect those.
+  [[nodiscard]] std::vector<Overwritten> overwritten() const;
   /// True if an equal line of the path before had the same meaning.
   [[nodiscard]] bool is_kept(const Line& line) const;
   /// Returns an event that is not forced.

@@ -156,7 +156,7 @@ void Translation::add(const guard::Write& write) {
   // A constant has had its content from the start, and an allocated object the default values.
   if (write.cause == program ||
       (names.is_allocated(names[place].key.base) && content != names.default_of(place)))
-    log.write(place, content, event_);
+    log.write(place, content, event_, write.cause == program ? write.place.base : guard::kNullTerm);
   writes_.push_back(log.last(place));
 }
 
@@ -164,7 +164,7 @@ void Translation::add(const guard::Element& element) {
   const NumberTerm index = std::get<NumberTerm>(value(Content(element.index)));
   const NameId place = place_of(element.place, index);
   if (element.is_write) {
-    log.write(place, value(element.value), event_);
+    log.write(place, value(element.value), event_, element.place.base);
     for (std::size_t w = std::exchange(first_part_, guard::kAbsent); w < writes_.size(); ++w)
       writes_.edit(w) = log.last(place);
     return;

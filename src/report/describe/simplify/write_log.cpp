@@ -80,7 +80,8 @@ bool WriteLog::holds(NameId place, const guard::Content& value, const Place& kno
   return after == 0 && has_name && names_.simplest(at_start(place)) == value;
 }
 
-void WriteLog::write(NameId place, const guard::Content& value, std::size_t events) {
+void WriteLog::write(NameId place, const guard::Content& value, std::size_t events,
+                     guard::TermId holder) {
   const Place known = places_[place];
   if (holds(place, value, known)) return;
   Field field = field_of(place);
@@ -91,8 +92,9 @@ void WriteLog::write(NameId place, const guard::Content& value, std::size_t even
     places_.set(place, {value, size()});
     // The write may restore what the hidden one has overwritten.
     if (holds(place, value, {})) return;
+    writes_.edit(known.written - 1).hidden_by = size() + 1;
   }
-  writes_.push_back({place, value, field.last, events});
+  writes_.push_back({place, value, field.last, events, false, 0, holder});
   field.last = size();
   fields_.set(names_[place].key.detail, field);
   places_.set(place, {value, size(), size()});

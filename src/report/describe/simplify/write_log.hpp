@@ -19,6 +19,8 @@ class WriteLog {
     std::uint32_t before = 0;  // the write to the same field of any object
     std::size_t events = 0;    // so many came before it
     bool is_hidden = false;
+    std::uint32_t hidden_by = 0;  // 0 also if the later write restored the old content
+    guard::TermId holder = guard::kNullTerm;  // the reference through which the program wrote
   };
   /// A read is of the present state, unless it is conditional or serves the picture of the heap.
   enum class Moment : std::uint8_t { present, other };
@@ -32,7 +34,7 @@ class WriteLog {
 
   /// Returns the last write to the field, of any object.
   [[nodiscard]] std::uint32_t last(NameId place) const { return field_of(place).last; }
-  void write(NameId place, const guard::Content& value, std::size_t events);
+  void write(NameId place, const guard::Content& value, std::size_t events, guard::TermId holder);
   /// Adds a write that no read is behind.
   void append(NameId place, const guard::Content& value) {
     writes_.push_back({place, value, 0, SIZE_MAX});

@@ -166,7 +166,8 @@ function stepSection(path) {
 function pathNotes(path) {
   const notes = [];
   if (!path.certain) notes.push("This path depends on a query that the solver could not decide, so it may be infeasible.");
-  if (path.heaps_left_out) notes.push("The bounds left larger inputs out of this path.");
+  const bound = path.left_out_by;
+  if (bound) notes.push(`Larger inputs ${bound.certain ? "are" : "may be"} left out of this path by ${bound.option}.`);
   return notes.map((text) => make("p", { class: "note" }, text));
 }
 
