@@ -149,6 +149,8 @@ void write_element(const Step&, Config&, const Reference&, NumberTerm, syntax::E
                    const Value&);
 void fresh(const Step&, Config&, const Reference&);
 void unchanged(const Step&, Config&, const syntax::Unchanged&);
+/// Returns false, and changes nothing, if the call of the folded method has to run as any other.
+bool recheck(const Step&, Config&, const ArgumentOf&, MethodId);
 extern const ReferenceTests kTests;
 /// Starts the trace of an initial state that has its given objects.
 void begin(const Step&, Config&);

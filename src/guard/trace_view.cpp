@@ -171,7 +171,7 @@ void TraceView::pop() {
                      if (s.form == Symbol::Form::read)
                        logs_[s.place.access->field].reads.pop_back();
                    },
-                   [](const Literal&) {}, [](const Fact&) {}, [](const Element&) {}},
+                   [](const Literal&) {}, [](const Fact&) {}, [](const Element&) {}, [](const Call&) {}},
              links.back()->entry);
   links.pop_back();
   sizes_.pop_back();

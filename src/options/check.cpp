@@ -208,6 +208,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
                       : "the entry's class; for Java, every class of the file");
   add_merge(check, into.how.how);
   add_invariant(check, into.how.how);
+  check.add_flag("--keeps", into.what.keeps_invariants, "Check that each method keeps the invariants of --assume-method: assert them when it returns");
   add_contracts(check, into.what);
   add_bounds_of_check(check, into.how, flags);
   add_property(check, into);
@@ -238,6 +239,8 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
   check.final_callback([&check, &into, &flags] {
     check_methods(check, into.how.how, into.what.entry, into.of_class);
     check_invariant(into.what, into.how.how);
+    if (into.what.keeps_invariants && into.what.assumed.empty())
+      throw CLI::ValidationError("--keeps: no invariant is assumed\n  hint: --assume-method C.m names it");
     check_merge(into.how.how);
     check_contracts(into.what, into.how.how);
     into.how.is_raising_brief = says_nothing_of_bounds(check);

@@ -227,6 +227,24 @@ void add_invariant(CLI::App& command, task::Settings& into) {
              "its levels\nauto: try run and search at small bounds, and take the cheaper one");
 }
 
+namespace {
+
+void check_unfolding(const programs::Wanted& what, const task::Settings& how) {
+  const auto refuse = [](bool is_given, const char* option, const char* why) {
+    if (is_given) throw CLI::ValidationError(fmt::format("--invariant unfold cannot be combined with {}\n  hint: {}", option, why));
+  };
+  refuse(how.mode.policy != semantics::PolicyName::summary, "a lazy policy", "it needs --mode summary, and --invariant search suits the others");
+  refuse(how.sets == task::Sets::listed, "--sets listed", "it needs deferred sets");
+  refuse(how.merge != explore::Merge::none, "--merge", "it merges the invariant itself, and a path is one flow of the method");
+  refuse(!how.limits.scope.empty(), "--scope", "the objects of a folded subtree are not counted; --k bounds its levels");
+  constexpr const char* kAliases = "a folded subtree admits null and every alias that the invariant admits";
+  refuse(!what.regions.empty(), "--region", kAliases);
+  refuse(!how.limits.symbolic_null, "--no-symbolic-null", kAliases);
+  refuse(!how.limits.symbolic_alias, "--no-symbolic-alias", kAliases);
+}
+
+}  // namespace
+
 void check_invariant(const programs::Wanted& what, task::Settings& how) {
   using task::Invariant;
   if (how.invariant == Invariant::run) return;
@@ -236,6 +254,7 @@ void check_invariant(const programs::Wanted& what, task::Settings& how) {
         fmt::format("{}: no invariant is assumed\n  hint: --assume-method C.m names it", flag));
   if (how.mode.policy == semantics::PolicyName::concrete)
     throw CLI::ValidationError(fmt::format("{}: a concrete run has one input", flag));
+  if (how.invariant == Invariant::unfold) check_unfolding(what, how);
   if (how.invariant == Invariant::search && !what.regions.empty())
     throw CLI::ValidationError(fmt::format("{} cannot be combined with --region", flag));
   if (how.invariant == Invariant::search && how.merge != explore::Merge::none)

@@ -79,6 +79,19 @@ void settle_series(const CLI::App& command, Diff& into) {
   if (command.count("--timeout") == 0) how.budget.timeout_seconds = 0;
 }
 
+void settle_invariant(const CLI::App& command, Diff& into) {
+  if (into.how.how.invariant != task::Invariant::unfold) return;
+  if (into.how.certifies)
+    throw CLI::ValidationError(
+        "a certificate cannot state the folded calls of --invariant unfold\n  hint: without --certify and --certificate, diff compares the "
+        "unfolding with lazy initialization");
+  for (const char* name : {"--random", "--sample", "--left", "--right", "--published-rule"})
+    if (command.count(name) > 0) throw CLI::ValidationError(fmt::format("{} and --invariant unfold exclude each other", name));
+  if (into.how.how.limits.k == semantics::kUnbounded)
+    throw CLI::ValidationError("--k none: lazy initialization needs a bound on the levels of the invariant");
+  check_invariant(into.what, into.how.how);
+}
+
 }  // namespace
 
 void add_diff(CLI::App& diff, Diff& into) {
@@ -101,6 +114,10 @@ void add_diff(CLI::App& diff, Diff& into) {
   add_whole(diff, "-j,--jobs", into.how.how.jobs, "Compare on N threads; the result is the same",
             kJobs);
   add_sets(diff, into.how.how);
+  static const std::map<std::string, task::Invariant> kInvariants{{"run", task::Invariant::run}, {"unfold", task::Invariant::unfold}};
+  add_choice(diff, "--invariant", into.how.how.invariant, kInvariants,
+             "Choose how the summary assumes the invariant of --assume-method (default run). With unfold, compare the flows and "
+             "results of the paths, on inputs of up to --k levels");
   add_whole(diff, "--sample", into.how.samples,
             "Compare only N sampled paths, which works at any --k, and exit with 0 if they agree",
             {1, kGreatestBound});
@@ -112,7 +129,10 @@ void add_diff(CLI::App& diff, Diff& into) {
            "SMT-LIB, for any solver to check",
            "FILE");
   add_series(diff, into.series);
-  diff.callback([&diff, &into] { settle_series(diff, into); });
+  diff.callback([&diff, &into] {
+    settle_series(diff, into);
+    settle_invariant(diff, into);
+  });
   add_reports(diff, into, kDiffFormats);
   diff.add_flag("-q,--quiet", into.quiet, kPrintsNoText);
   add_progress(diff, into.progress);

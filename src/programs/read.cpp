@@ -12,6 +12,7 @@
 #include <heapsum/base/unicode.hpp>
 #include <heapsum/programs/build_files.hpp>
 #include <heapsum/programs/text.hpp>
+#include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/parse.hpp>
 #include <heapsum/syntax/racket.hpp>
 
@@ -147,6 +148,7 @@ Result<Target, std::string> javalite_target(const Wanted& wanted, const Source& 
   if (!program) return Failure{load_error(program.error(), source, wanted)};
   Target target{.file = wanted.program, .program = std::move(program).value()};
   target.assumed = assumed_of(target.program, wanted);
+  if (wanted.keeps_invariants) syntax::keep_invariants(target.program);
   if (std::string wrong = set_regions(target, wanted.regions); !wrong.empty())
     return Failure{std::move(wrong)};
   if (target.program.by_contract.empty()) return target;

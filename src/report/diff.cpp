@@ -33,7 +33,7 @@ std::string line(const Decision& d) {
 }
 
 std::string bounds(const Options& options) {
-  std::string text;
+  std::string text = options.invariant.empty() ? "" : ", invariant by " + options.invariant;
   if (options.k) text += fmt::format(", k {}", *options.k);
   if (options.unwind) text += fmt::format(", unwind {}", *options.unwind);
   if (options.max_array_length) text += fmt::format(", arrays to {}", *options.max_array_length);
@@ -103,6 +103,17 @@ void write_disagreement(const DiffFindings& f, std::ostream& out) {
     fmt::print(out, "{}\n", derivation.events.empty() ? "  no decision\n" : "");
   }
   if (d.heap) fmt::print(out, "a counterexample\n  {}\n\n", to_json(*d.heap));
+}
+
+void write_ends(const DiffFindings& f, std::ostream& out) {
+  fmt::print(out, "{} of {} of {} {} one of {} of the unfolding, with the same flow and result\n", grouped(f.pairs),
+             counted(f.left_ended, "valid path"), f.left, f.pairs == 1 ? "takes" : "take", counted(f.right_ended, "path"));
+  for (const std::string& reason : f.reasons) fmt::print(out, "  {}\n", reason);
+  if (!f.to_accept.empty())
+    fmt::print(out, "  hint: with --accept {}, the two are related within these bounds\n", f.to_accept);
+  const char* agreement = f.verdict == kRelated ? "the two have the same flows and results"
+                                                : "within the accepted bounds, the two have the same flows and results";
+  fmt::print(out, "{}\n", is_related(f.verdict) ? agreement : conclusion(f.verdict));
 }
 
 void write_certified(const DiffFindings& f, const CertifiedPaths& counts, std::ostream& out) {
@@ -230,6 +241,7 @@ void write_text(const DiffFindings& f, std::ostream& out) {
   fmt::print(out, "{} in {}\n{}\n\n", f.entry, f.file, sides_text(f));
   if (f.disagreement) write_disagreement(f, out);
   if (f.certified) return write_certified(f, *f.certified, out);
+  if (f.compares_ends) return write_ends(f, out);
   fmt::print(out, "{} related, to the end of {} of {} and {} of {}\n",
              counted(f.pairs, "pair") + (f.pairs == 1 ? " of states is" : " of states are"),
              counted(f.left_ended, "path"), f.left, f.right_ended, f.right);

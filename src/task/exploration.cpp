@@ -20,6 +20,7 @@
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/larger_inputs.hpp>
 #include <heapsum/task/reasons.hpp>
+#include <heapsum/unfold/unfolder.hpp>
 
 #include "costs.hpp"
 #include "gathering.hpp"
@@ -191,6 +192,7 @@ class Exploration {
     tail_.sets = sets_in_use(task_.program(), task_.settings, task_.bounds);
     std::ranges::move(reasons(task_, result), std::back_inserter(tail_.reasons));
     count_paths(result);
+    count_unfoldings();
     count_work(result);
   }
 
@@ -218,6 +220,21 @@ class Exploration {
       stats.joins[std::string(word(why))] = times;
     stats.seconds = seconds_since(begin_);
     stats.peak_memory_bytes = peak_memory();
+  }
+
+  /// Of this process. They depend on what each thread has learned.
+  void count_unfoldings() {
+    std::map<std::string, std::uint64_t>& counts = tail_.stats.unfolding;
+    for (const auto& desk : desks_) {
+      if (desk->unfolder() == nullptr) return;
+      const unfold::Costs& costs = desk->unfolder()->costs();
+      counts["queries"] += costs.queries;
+      counts["unfolded_calls"] += costs.unfoldings;
+      counts["confirmed"] += costs.confirmed;
+      counts["completed"] += costs.completed;
+      counts["refuted"] += costs.refuted;
+      counts["lemmas"] += costs.lemmas;
+    }
   }
 
   void count_searches(const explore::Searches& made) {

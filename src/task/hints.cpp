@@ -15,6 +15,7 @@
 #include <heapsum/task/exploration.hpp>
 
 #include "strategy.hpp"
+#include "unfolding.hpp"
 
 namespace heapsum::task {
 namespace {
@@ -146,20 +147,43 @@ std::string hint_at_aliases(const Task& task, const report::Tail& tail, const Ru
       task.bounds.k, task.bounds.unwind);
 }
 
-}  // namespace
+bool is_stopped_by_limit(const report::Tail& tail) { return !tail.complete() && tail.stop != explore::Stop::interrupted; }
 
-std::string advice_on_speed(const Task& task, const report::Tail& tail) {
+/// Its bounds mean something else, so no trial can compare it. The hint says what it does, and promises no speed.
+std::string hint_at_unfolding(const Task& task, const report::Tail& tail) {
+  if (task.input || !is_stopped_by_limit(tail) || !could_unfold(task)) return {};
+  const Settings& given = task.settings;
+  std::string without;
+  const auto drop = [&](bool is_given, const char* option) {
+    if (is_given) without += (without.empty() ? " in place of " : " and ") + std::string(option);
+  };
+  drop(given.mode.policy != semantics::PolicyName::summary, "--mode");
+  drop(given.sets == Sets::listed, "--sets");
+  drop(given.merge != explore::Merge::none && given.invariant != Invariant::guard, "--merge");
+  drop(!given.limits.scope.empty(), "--scope");
+  return fmt::format(
+      "heapsum: hint: --invariant unfold{} evaluates this invariant only where the method goes, and has one path for each flow of the "
+      "method; --k then counts the levels of the invariant's recursion\n", without);
+}
+
+std::string hint_by_trials(const Task& task, const report::Tail& tail) {
   constexpr double kSlow = 300'000;
   const RunCost cost = cost_of(tail.stats);
-  const bool is_limited = !tail.complete() && tail.stop != explore::Stop::interrupted;
+  const bool is_limited = is_stopped_by_limit(tail);
   // No option makes arithmetic easier.
-  if (task.input || (!is_limited && (!tail.complete() || cost.total() < kSlow)) ||
+  if (task.input || task.unfolded || (!is_limited && (!tail.complete() || cost.total() < kSlow)) ||
       2 * cost.numbers > cost.total())
     return {};
   const Task tried = for_trials(task);
   std::string hint = hint_at_search(tried, tail);
   if (hint.empty() && tail.stop != explore::Stop::max_paths) hint = hint_at_aliases(tried, tail, cost);
   return hint.empty() ? "" : "heapsum: hint: " + hint + '\n';
+}
+
+}  // namespace
+
+std::string advice_on_speed(const Task& task, const report::Tail& tail) {
+  return hint_at_unfolding(task, tail) + hint_by_trials(task, tail);
 }
 
 }  // namespace heapsum::task

@@ -55,6 +55,7 @@ LargerInputs::LargerInputs(const Task& task, const semantics::Machine& machine)
 LargerInputs::~LargerInputs() = default;
 
 void LargerInputs::mark(const Config& ended, report::PathFinding& path) {
+  if (task_.unfolded && path.left_out_by) return;  // only the unfolding knows its levels
   if (path.heaps_left_out) set_left_out(path, bound_of(ended));
 }
 

@@ -85,6 +85,8 @@ report::Options shown_options(const Task& task) {
   if (task.settings.merge != explore::Merge::none) shown.merge = word(task.settings.merge);
   if (!task.target.assumed.empty() && task.settings.invariant != Invariant::run)
     shown.invariant = word(task.settings.invariant);
+  shown.why_not_unfolded = task.why_not_unfolded;
+  shown.keeps_invariants = !task.program().kept.empty();
   shown.k = bounded(task.bounds.k);
   shown.unwind = bounded(task.bounds.unwind);
   shown.scope = limits.scope;

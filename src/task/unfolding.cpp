@@ -6,6 +6,7 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/deferred.hpp>
 #include <heapsum/syntax/assumptions.hpp>
+#include <heapsum/task/larger_inputs.hpp>
 
 namespace heapsum::task {
 namespace {
@@ -36,7 +37,9 @@ Task with_unfolding(Task task) {
   }
   auto plan = plan_for(task);
   if (plan) {
-    task.unfolded = std::make_shared<const Unfolded>(Unfolded{syntax::without_assumptions(task.program()), std::move(plan).value()});
+    Unfolded unfolded{syntax::without_assumptions(task.program()), std::move(plan).value()};
+    for (const syntax::MethodId m : unfolded.plan.invariants) unfolded.body.methods[m.index()].is_folded = true;
+    task.unfolded = std::make_shared<const Unfolded>(std::move(unfolded));
     return task;
   }
   task.why_not_unfolded = plan.error();
@@ -56,6 +59,30 @@ explore::Keep confirming(const Task& task, unfold::Unfolder& unfolder) {
     if (answer == guard::Answer::unknown) c.unsure = guard::yes();
     return answer != guard::Answer::unsat;
   };
+}
+
+void add_folded(const Task& task, unfold::Unfolder& unfolder, const semantics::Config& ended, report::PathFinding& path) {
+  const auto source = task.target.front_end();
+  const unfold::Folded folded = unfolder.folded(
+      ended, {[&](syntax::MethodId m) {
+                const std::string name = source->method_name(m);
+                return name.substr(name.rfind('.', name.find('(')) + 1);
+              },
+              [&](syntax::ClassId of, syntax::FieldSlot f) { return source->field_name(of, f); },
+              [&](const std::string& name) { return source->variable_name(name); }});
+  for (const auto* calls : {&folded.calls, &folded.rechecks})
+    for (const auto& [method, arguments, guard, result, levels] : *calls)
+      path.folded.push_back({method, arguments, guard, result, levels, calls == &folded.rechecks});
+  if (folded.may_be_larger) set_left_out(path, report::BindingBound{fmt::format("--k {}", task.bounds.k), false});
+}
+
+bool could_unfold(const Task& task) {
+  const Limits& limits = task.settings.limits;
+  if (task.settings.invariant == Invariant::unfold || !task.why_not_unfolded.empty() || !syntax::has_assumptions(task.program()) ||
+      !limits.symbolic_null || !limits.symbolic_alias)
+    return false;
+  const auto plan = plan_for(task);
+  return plan && !plan.value().recursions.empty();
 }
 
 }  // namespace heapsum::task

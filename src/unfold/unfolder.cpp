@@ -53,11 +53,33 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
     if (is_reporting_ || facts.size() != 1 || facts[0].form != Fact::Form::same) return false;
     asks_for_aliases_ = true;
     return explored(trace, false, [&](Session& s) {
-      return is_apart(s, s.logic.same(s.mirror.reference(facts[0].a), s.mirror.reference(facts[0].b)));
+      return s.aliases.are_apart(s.mirror.reference(facts[0].a), s.mirror.reference(facts[0].b));
     });
   }
 
-  /// Rule unfold/identify: in a tree with parents, `n.left.up` is `n`.
+  Answer admits_larger(Trace trace, std::optional<guard::Signature::Scope> scope) override { return traces_.admits_larger(std::move(trace), scope); }
+  [[nodiscard]] std::span<const guard::FieldName> fields_of_invariants() const override { return subjects_.plan.fields; }
+
+  std::vector<guard::Call::Ending> endings(const Trace& trace, const guard::Call& call) override {
+    using enum guard::Call::Ending::Form;
+    const std::vector<guard::Call::Ending> unknown{{holds}, {fails}};
+    return explored(trace, unknown, [&](Session& s) {
+      Phase ph(5);  // TUNING
+      const Scope scope(s.facts);
+      Rechecks::Result result = s.mirror.recheck(call);
+      if (s.facts.refutes(s.logic.negated(s.mirror.ends_as(result, {holds})))) return std::vector<guard::Call::Ending>{{holds}};
+      std::vector<guard::Call::Ending> all = unknown;
+      result.sites.merge(std::set(s.derived_frames().sites()));
+      for (const Site& site : result.sites) all.push_back({error, static_cast<std::uint8_t>(site.kind), site.where.value});
+      std::erase_if(all, [&](const guard::Call::Ending& ending) { return s.facts.refutes(s.mirror.ends_as(result, ending)); });
+      return all;
+    });
+  }
+
+  // UNFOLD unfold/identify                                   ours
+  //   from   (T F t)                      t is the newest read
+  //   when   an unfolded call compares t with an earlier term y, and F implies that they are equal
+  //   to     (T + (t = y)  F)             so `n.left.up` wakes the calls of `n`, and has its fields
   void identify(Trace& trace) override {
     if (is_reporting_) return;
     view().follow(trace);
@@ -95,8 +117,8 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
   Answer confirm(const Config& ended) override {
     return explored(ended.trace, Answer::unknown, [&](Session& s) {
       Phase ph(4);  // TUNING
-      Completion completion(s.logic, s.facts, s.calls, &s.existence);
-      const Answer answer = completion.run(limits_.levels);
+      Completion completion(s, Completion::Depth::with_lemmas);
+      const Answer answer = completion.run();
       if (answer == Answer::unsat) ++costs_.refuted;
       if (answer == Answer::sat) ++costs_.confirmed;
       if (answer == Answer::sat && !completion.unfolded().empty()) {
@@ -110,13 +132,13 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
   }
 
   /// Z3's models depend on all that a context has seen, so each input gets a context of its own.
-  std::optional<semantics::InputHeap> input_of(const Config& ended, const solver::Limits& limits) override {
+  std::optional<semantics::InputHeap> input_of(const Config& ended, const solver::Limits& limits, std::optional<std::size_t> most) override {
     std::unique_ptr<Session> own;
-    return in_session(own, {{limits_.levels, limits}, for_reports_, ended.trace}, std::optional<semantics::InputHeap>(), completed_input);
+    return in_session(own, {{limits_.levels, limits}, for_reports_, ended.trace, Session::Use::witness}, std::optional<semantics::InputHeap>(), [&](Session& s) { return completed_input(s, most); });
   }
 
-  std::vector<FoldedCall> folded(const Config& ended, const Names& names) override {
-    return reported(ended.trace, std::vector<FoldedCall>(), [&](Session& s) { return folded_calls(s, names); });
+  Folded folded(const Config& ended, const Names& names) override {
+    return reported(ended.trace, Folded{.may_be_larger = true}, [&](Session& s) { return folded_calls(s, names); });
   }
 
   Answer takes(const Config& ended, const semantics::InputHeap& input, const semantics::Value& returned) override {
@@ -128,6 +150,7 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
     Limits limits;
     Costs& costs;
     const Trace& trace;
+    Session::Use use = Session::Use::paths;
   };
 
   /// Returns `otherwise` if Z3 was interrupted, or the path has what the facts cannot say. The session is then started again.
@@ -135,7 +158,7 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
   T in_session(std::unique_ptr<Session>& session, const Setting& setting, T otherwise, const Ask& ask) {
     if (setting.limits.of_solver.budget.is_over()) return otherwise;
     try {
-      if (!session) session = std::make_unique<Session>(subjects_, view(), setting.limits, setting.costs, ranges_);
+      if (!session) session = std::make_unique<Session>(subjects_, view(), setting.limits, setting.costs, ranges_, setting.use);
       if (!ranges_ && !session->facts.is_stopped()) ranges_ = session->ranges.table();
       session->mirror.follow(setting.trace);
       return ask(*session);
@@ -163,42 +186,16 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
     return in_session(reporting_, {{limits_.levels, limits}, for_reports_, trace}, std::move(otherwise), ask);
   }
 
-  static bool is_apart(Session& s, const Expr& equation) {
-    Phase ph(2);  // TUNING
-    if (s.apart.contains(equation)) return true;
-    return s.facts.refutes(equation) && s.facts.note(s.apart, equation);
-  }
-
   /// The order of the queries depends on the test alone, since a path without any valid input refutes both sides.
   std::optional<std::size_t> refuted_side(Session& s, Formula f) {
     Phase ph(1);  // TUNING
     const Expr test = s.mirror.image(f);
     const bool is_negated = kind_of(test) == Z3_OP_NOT;
     const Expr plain = is_negated ? s.logic.negated(test) : test;
-    if (s.apart.contains(plain) || s.facts.refutes(plain)) return is_negated ? 1 : 0;
+    if (s.aliases.is_known_false(plain) || s.facts.refutes(plain)) return is_negated ? 1 : 0;
     if (s.facts.refutes(s.logic.negated(plain))) return is_negated ? 0 : 1;
-    if (asks_for_aliases_) tell_apart(s);
+    if (asks_for_aliases_) s.aliases.tell_roots_apart();
     return std::nullopt;
-  }
-
-  /// Before a fork, one query tells the objects on the path apart for both sides.
-  void tell_apart(Session& s) {
-    Phase ph(5);  // TUNING
-    Exprs objects;
-    for (const Subtree& subtree : s.calls.subtrees()) {
-      if (!subtree.is_awake || subtree.calls.empty() || !s.calls.is_object(subtree.root)) continue;
-      if (s.facts.note(s.told_apart, subtree.root)) objects.push_back(subtree.root);
-    }
-    for (const Expr& one : objects) {
-      Exprs equations;
-      for (const Expr& other : s.distinct) equations.push_back(s.logic.same(one, other));
-      if (!s.facts.refutes(s.logic.any(equations))) continue;
-      for (const Expr& other : s.distinct) {
-        s.facts.note(s.apart, s.logic.same(one, other));
-        s.facts.note(s.apart, s.logic.same(other, one));
-      }
-      s.facts.append(s.distinct, one);
-    }
   }
 
   Subjects subjects_;

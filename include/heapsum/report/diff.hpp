@@ -78,6 +78,7 @@ struct DiffFindings {
   std::string
       to_accept{};  // the value of --accept, if only cuts keep the policies from being related
   std::optional<CertifiedPaths> certified{};
+  bool compares_ends = false;  // of paths, for an unfolded invariant; a pair is then a lazy path with its path
 };
 
 /// The result of `diff --random`.

@@ -209,6 +209,19 @@ struct BindingBound {
   bool is_certain = true;  // false: the solver cannot tell whether such an input takes the path
 };
 
+/// A call of an unfolded invariant. One on the input heap stands for a subtree that the path leaves alone.
+struct FoldedCall {
+  std::string method;
+  std::vector<std::string> arguments;
+  std::string guard;                    // empty: it is made whenever its root is not null
+  std::string result;                   // empty unless the path fixes it
+  std::optional<std::uint32_t> levels;  // that the subtree may have; unset: any number
+  bool is_on_changed_heap = false;      // the method has made the call, and its result splits the path
+};
+
+/// "ok(this.root.left, null) = true, up to 2 levels"
+std::string shown(const FoldedCall& call);
+
 struct PathFinding {
   std::uint64_t number = 0;  // from 1, depth first
   OutcomeKind outcome = OutcomeKind::returned;
@@ -229,6 +242,7 @@ struct PathFinding {
   std::optional<PathLog> log{};
   /// The access paths in its texts that end in a private field of the JDK, such as "this.map.table".
   std::vector<std::string> library_fields{};
+  std::vector<FoldedCall> folded{};
   std::optional<PathExample> example{};  // with Formulas::illustrated
   std::optional<BindingBound> left_out_by{};  // after task::LargerInputs::mark
 };
@@ -236,7 +250,7 @@ struct PathFinding {
 struct Options {
   std::string mode;
   std::string merge{};      // calls, all; empty: states are not joined
-  std::string invariant{};  // guard, search; empty: it is run on every path
+  std::string invariant{};  // guard, search, unfold; empty: it is run on every path
   std::optional<std::uint32_t> k, unwind;
   std::map<std::string, std::uint32_t> scope;
   std::optional<std::uint32_t> call_depth, branch_bound, max_pc;  // where they were asked for
@@ -254,6 +268,8 @@ struct Options {
   std::optional<double> timeout_seconds;
   std::optional<std::uint64_t> max_work{};
   bool has_lawful_elements = false;
+  std::string why_not_unfolded{};  // where another strategy has taken over
+  bool keeps_invariants = false;   // they are asserted after the method
 };
 
 /// A question to the solver that took long.
@@ -271,6 +287,7 @@ struct Stats {
   std::map<std::string, std::uint64_t> joins{};  // of states that met, by what came of it
   std::map<std::string, std::uint64_t>
       search{};  // of inputs that satisfy the invariant; empty: none was made
+  std::map<std::string, std::uint64_t> unfolding{};  // empty unless the invariant is unfolded
   std::map<std::string, std::uint64_t> queries;  // by who answered
   std::map<std::string, std::uint64_t> rules;    // how often each fired; only those that did
   double seconds = 0, solver_seconds = 0;

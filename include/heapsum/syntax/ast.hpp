@@ -149,6 +149,7 @@ struct Method {
   bool is_library = false;  // :library: --call-depth does not count its calls
   bool is_intrinsic =
       false;  // :intrinsic: the machine may compute it by its name and types, without its body
+  bool is_folded = false;  // an unfolded invariant: the oracle says how a call ends
   // resolved
   ClassId owner{};
   std::uint32_t selector = 0;              // methods of one name have one selector
@@ -230,6 +231,7 @@ struct Program {
       unfit{};  // which of the invariants to be assumed say nothing of the entry
   std::vector<ExprId> assumptions{};       // of the others: each (assume e) before the entry
   std::optional<ExprId> after_assuming{};  // what follows them: the call of what the entry was
+  std::vector<ExprId> kept{};              // each (assert e) that repeats an assumption after that call
   std::map<ExprId, std::string>
       written{};                  // of clauses and their parts: the text that they came from
   std::vector<ExprId> allowed{};  // each (throw x) that passes on what the entry's contract allows

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include <heapsum/base/result.hpp>
-#include <heapsum/semantics/input_heap.hpp>
+#include <heapsum/guard/trace/entries.hpp>
 #include <heapsum/syntax/ast.hpp>
 #include <heapsum/syntax/roles.hpp>
 
@@ -52,7 +52,9 @@ struct Plan {
   std::vector<Recursion> recursions{};
   /// The fields along which the recursions descend, each as its declaring class and slot.
   std::set<std::pair<syntax::ClassId, syntax::FieldSlot>> links{};
-  /// The methods that the entry assumes.
+  /// All fields that the invariants read.
+  std::vector<guard::FieldName> fields{};
+  /// The methods that the entry assumes, with those that override them.
   std::set<syntax::MethodId> invariants{};
   syntax::Roles roles{};
 };

@@ -37,13 +37,20 @@ struct FoldedCall {
   std::optional<std::uint32_t> levels;  // that its subtree may have; unset: any number
 };
 
+struct Folded {
+  std::vector<FoldedCall> calls{};
+  std::vector<FoldedCall> rechecks{};  // of an invariant on the changed heap, where they split the path
+  bool may_be_larger = false;          // an input with more levels may take the path
+};
+
 class Unfolder : public solver::Solver {
  public:
   /// Does a valid input within the levels take the path?
   virtual guard::Answer confirm(const semantics::Config& ended) = 0;
-  /// Returns such an input, which depends on the path alone. The limits replace those of the exploration.
-  virtual std::optional<semantics::InputHeap> input_of(const semantics::Config& ended, const solver::Limits& limits) = 0;
-  virtual std::vector<FoldedCall> folded(const semantics::Config& ended, const Names& names) = 0;
+  /// Returns such an input, which depends on the path alone. The limits replace those of the exploration. The search gives up
+  /// once it has unfolded more than so many further subtrees.
+  virtual std::optional<semantics::InputHeap> input_of(const semantics::Config& ended, const solver::Limits& limits, std::optional<std::size_t> most) = 0;
+  virtual Folded folded(const semantics::Config& ended, const Names& names) = 0;
   /// Is the input valid within the levels, does it take the path, and does the path then return this value, if it returns?
   virtual guard::Answer takes(const semantics::Config& ended, const semantics::InputHeap& input,
                               const semantics::Value& returned) = 0;

@@ -148,6 +148,7 @@ class TraceReading {
   bool add(const guard::Literal& literal) { return holds(literal.formula); }
   static bool add(const guard::Write&) { return true; }
   static bool add(const guard::Element&) { return true; }
+  static bool add(const guard::Call&) { return true; }
 
   const semantics::Machine& machine_;
   guard::TraceView& view_;

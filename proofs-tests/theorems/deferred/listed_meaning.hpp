@@ -180,6 +180,7 @@ class ListedMeaning {
   void add(const guard::Fact& fact) { condition_ = terms_.both(condition_, truth_of(fact)); }
   static void add(const guard::Write&) {}
   static void add(const guard::Element&) {}
+  static void add(const guard::Call&) {}
 
   const syntax::Program& program_;
   const guard::Terms& from_;

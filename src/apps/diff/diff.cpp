@@ -13,6 +13,7 @@
 
 #include "certifying.hpp"
 #include "sampling.hpp"
+#include "unfolding.hpp"
 
 namespace heapsum::diff {
 
@@ -131,6 +132,8 @@ std::string complaint(const Settings& settings) {
 }
 
 DiffFindings compared(const programs::Target& target, const Settings& settings) {
+  if (settings.how.invariant == task::Invariant::unfold)
+    return compared_with_unfolding(task::task_of(target, settings.how).value(), settings);
   programs::Target alike = target;
   if (settings.certifies) {
     alike = programs::as_javalite(std::move(alike));

@@ -50,6 +50,11 @@ int diff_program(const options::Diff& options, diff::Settings how, RunBudget& bu
   if (!target) return complain(target.error(), kBadInput);
   if (const auto bounds = task::bounds_of(how.how, target.value().program); !bounds)
     return complain(bounds.error(), kUsage);
+  if (how.how.invariant == task::Invariant::unfold) {
+    const task::Task task = task::task_of(target.value(), how.how).value();
+    if (!task.unfolded)
+      return complain(fmt::format("heapsum: error: --invariant unfold does not apply, because {}\n  hint: without it, diff runs the invariant\n", task.why_not_unfolded), kUsage);
+  }
   const auto opened = open_reports(options, {options.what.program});
   if (!opened) return complain(opened.error(), kUsage);
   OutputPtr certificate;

@@ -85,7 +85,7 @@ std::string advice_on_size(const options::Run& options, const report::Tail& tail
 /// Why a task has no summary in SMT-LIB, as far as the options alone do not tell; else empty.
 std::string obstacle_to_smt(const task::Task& task, const options::Run& options) {
   if (!writes_smt(options)) return {};
-  if (!task.searched_for && task.program().by_contract.empty() &&
+  if (!task.searched_for && !task.unfolded && task.program().by_contract.empty() &&
       task.settings.merge == explore::Merge::none)
     return {};
   return fmt::format(

@@ -31,6 +31,7 @@ json json_of(const Tail& tail) {
            {"peak_memory_bytes", s.peak_memory_bytes}};
   if (!tail.sets.empty()) all["sets"] = tail.sets;
   if (!s.search.empty()) all["search"] = s.search;
+  if (!s.unfolding.empty()) all["unfolding"] = s.unfolding;
   return all;
 }
 
@@ -73,6 +74,28 @@ void write(const BindingBound& bound, JsonLine& to) {
   to.close('}');
 }
 
+void write(const std::vector<FoldedCall>& calls, JsonLine& to) {
+  to.open('[');
+  for (const FoldedCall& call : calls) {
+    to.open('{');
+    to.key("arguments");
+    write(call.arguments, to);
+    to.key("guard");
+    to.text(call.guard.empty() ? "true" : call.guard);
+    to.key("heap");
+    to.text(call.is_on_changed_heap ? "changed" : "input");
+    if (call.levels) {
+      to.key("levels");
+      to.number(*call.levels);
+    }
+    to.key("method");
+    to.text(call.method);
+    write_if_any("result", call.result, to);
+    to.close('}');
+  }
+  to.close(']');
+}
+
 /// Gives where the number belongs.
 std::size_t write(const PathFinding& path, Formulas formulas, JsonLine& to) {
   const bool is_whole = formulas == Formulas::whole;
@@ -91,6 +114,10 @@ std::size_t write(const PathFinding& path, Formulas formulas, JsonLine& to) {
     report::write(path.log->definitions, to);
   }
   write_if_any("exception", path.exception, to);
+  if (!path.folded.empty()) {
+    to.key("folded");
+    write(path.folded, to);
+  }
   if (path.graph) {
     to.key("graph");
     report::write(*path.graph, to);

@@ -188,6 +188,8 @@ json to_json(const Options& o) {
            {"timeout_seconds", or_null(o.timeout_seconds)}};
   if (!o.merge.empty()) all["merge"] = o.merge;
   if (!o.invariant.empty()) all["invariant"] = o.invariant;
+  if (!o.why_not_unfolded.empty()) all["why_not_unfolded"] = o.why_not_unfolded;
+  if (o.keeps_invariants) all["keeps"] = true;
   if (o.max_work) all["max_work"] = *o.max_work;
   if (o.max_memory_bytes) all["max_memory_bytes"] = *o.max_memory_bytes;
   if (o.max_array_length) all["max_array_length"] = *o.max_array_length;

@@ -115,6 +115,8 @@ void write_stats(const Tail& tail, const Ink& ink, std::ostream& out) {
   table.rows(stats.joins);
   if (!stats.search.empty()) table.title("inputs that satisfy the invariant");
   table.rows(stats.search);
+  if (!stats.unfolding.empty()) table.title("unfolding of the invariant");
+  table.rows(stats.unfolding);
   table.row("seconds", fmt::format("{:.3f}", stats.seconds));
   table.row("  of these in solvers", fmt::format("{:.3f}", stats.solver_seconds));
   for (const auto& [solver, seconds] : stats.seconds_by)

@@ -316,7 +316,8 @@ void write_writes(Block& block, const PathLog& log) {
 
 void write_bounds(const PathFinding& path, const Ink& ink, std::string& out) {
   Block block("bound", ink, out);
-  if (const auto& bound = path.left_out_by)
+  // A folded call says itself how many levels it has.
+  if (const auto& bound = path.left_out_by; bound && std::ranges::none_of(path.folded, [](const FoldedCall& c) { return c.levels.has_value(); }))
     block.lines((bound->is_certain ? "larger inputs are left out of this path by "
                                    : "larger inputs may be left out of this path by ") +
                     bound->option,
@@ -381,6 +382,16 @@ std::string place_text(const PlaceInSource& where) {
   return where.text.empty() ? shown(where) : fmt::format("{}  {}", shown(where), where.text);
 }
 
+std::string shown(const FoldedCall& call) {
+  std::string text = fmt::format("{}({})", call.method, fmt::join(call.arguments, ", "));
+  if (call.result == "error") return text + " ends in an error on the changed heap";
+  if (!call.result.empty()) text += " = " + call.result;
+  if (call.is_on_changed_heap) return text + " on the changed heap";
+  if (!call.guard.empty()) text += " if " + call.guard;
+  if (!call.levels) return text + ", any number of levels";
+  return fmt::format("{}, up to {} level{}", text, *call.levels, *call.levels == 1 ? "" : "s");
+}
+
 std::vector<std::string> write_texts(const PathLog& log) {
   std::vector<std::string> all;
   all.reserve(log.writes.size());
@@ -418,6 +429,8 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
                 style.verbose ? definitions : definitions.first(path.log->definitions_of_path));
     write_late_reads(where, path.log->late_reads);
   }
+  Block folded("folded", ink, out);
+  for (const FoldedCall& call : path.folded) folded.lines(shown(call), 4);
   write_bounds(path, ink, out);
   Block heap("heap", ink, out);
   if (shows_heap(path, style)) {

@@ -64,6 +64,22 @@ Level level_of(Logic& logic, RecursionId recursion, Exprs arguments, Reader read
   return level;
 }
 
+Expr is_valid(Logic& logic, RecursionId recursion, const Exprs& results) {
+  const Recursion& own = logic.plan.recursions[recursion];
+  const Expr& result = results[0];
+  if (logic.is_reference(result)) return logic.yes;
+  if (!logic.results_of_null.contains(recursion)) {
+    Exprs arguments = arbitrary_arguments(logic, recursion);
+    arguments[own.root] = logic.null;
+    const bool is_receiver = own.root == 0 && !own.loop;
+    logic.results_of_null.emplace(recursion, is_receiver ? logic.yes : level_of(logic, recursion, arguments).results[0]);
+  }
+  const Expr& of_null = logic.results_of_null.at(recursion);
+  if (result.is_bool()) return is(of_null, logic.no) ? logic.negated(result) : result;
+  if (own.loop) return of_null.is_numeral() ? logic.same(result, of_null) : logic.yes;
+  return logic.at_most(of_null.is_numeral() ? of_null : logic.number(0), result);
+}
+
 Expr origin_of(const Logic& logic, Expr e) {
   while (logic.field_of(e) != nullptr) e = e.arg(0);
   return e;

@@ -37,6 +37,14 @@ Exprs arbitrary_results(Logic& logic, RecursionId recursion);
 Hooks recording(Logic& logic, Level& into, Reader read = {});
 Level level_of(Logic& logic, RecursionId recursion, Exprs arguments, Reader read = {});
 
+inline const Expr& root_of(const Logic& logic, const Level::Call& call) {
+  return call.arguments[logic.plan.recursions[call.recursion].root];
+}
+
+/// States that the results are *good*: like that of a null root, or a number that is no less. That mostly means that the subtree
+/// is valid. Lemmas are proved under this condition, so a wrong guess only makes them useless.
+Expr is_valid(Logic& logic, RecursionId recursion, const Exprs& results);
+
 /// Returns the holder at which a chain of reads begins.
 Expr origin_of(const Logic& logic, Expr e);
 

@@ -34,6 +34,7 @@ class Planner {
       level_of(logic_, id, arbitrary_arguments(logic_, id));
     Level top{roots_of_entry()};
     assume_invariants(logic_, recording(logic_, top), top.arguments);
+    for (const Field& f : logic_.fields()) plan_.fields.push_back({f.owner.value, f.slot.value});
   }
 
  private:
@@ -145,8 +146,7 @@ syntax::ExprId start_of(const syntax::Program& program, const Recursion& recursi
 Result<Plan, Misfit> plan_of(const syntax::Program& program, syntax::Roles roles) {
   Plan plan{.recursions = recursions_of(program, roles), .roles = std::move(roles)};
   for (const syntax::ExprId assumption : program.assumptions)
-    for (const syntax::ExprId e : parts_of(program, plan.roles, assumption))
-      if (const auto* call = std::get_if<syntax::Invoke>(&program[e].node)) plan.invariants.insert(call->target);
+    plan.invariants.merge(methods_called_in(program, plan.roles, assumption));
   try {
     Planner(program, plan).run();
   } catch (Misfit& misfit) {

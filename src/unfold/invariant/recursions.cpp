@@ -200,6 +200,10 @@ std::vector<Recursion> recursions_of(const Program& program, const syntax::Roles
   return all;
 }
 
+std::set<MethodId> methods_called_in(const Program& program, const syntax::Roles& roles, ExprId whole) {
+  return CallGraph(program, roles).called_in(whole);
+}
+
 std::set<MethodId> methods_of_entry(const Program& program, const syntax::Roles& roles) {
   std::set<MethodId> all = CallGraph(program, roles).callees({program.entry});
   all.insert(program.entry);

@@ -85,7 +85,7 @@ class Existence::Lesson {
       : known_(known), logic_(known.logic_), model_(model), calls_(calls), value_(logic_, model) {
     for (const Call& call : calls.all())
       if (const Level::Call made = values_of(call, value_); value_.holds(call.guard))
-        made_[root_of(made)].push_back(made);
+        made_[root_of(logic_, made)].push_back(made);
   }
 
   void explain(const Subtree& subtree) {
@@ -108,9 +108,6 @@ class Existence::Lesson {
   static Level::Call values_of(const Level::Call& call, Valuation& value) {
     return {call.recursion, value(call.arguments), call.guard, value(call.results)};
   }
-  [[nodiscard]] const Expr& root_of(const Level::Call& call) const {
-    return call.arguments[logic_.plan.recursions[call.recursion].root];
-  }
   Pattern& pattern_of(const std::vector<Level::Call>& calls) {
     Kind kind;
     for (const Level::Call& call : calls) kind.push_back(call.recursion);
@@ -125,7 +122,7 @@ class Existence::Lesson {
     for (const Lemma& lemma : pattern.lemmas)
       if (lemma.levels <= levels && value.holds(lemma.formula)) return lemma;
     // A root is tried once, which also ends a cycle.
-    const Expr& root = root_of(calls[0]);
+    const Expr& root = root_of(logic_, calls[0]);
     if (levels == 0 || is(root, logic_.null) || pattern.lemmas.size() >= kMostLemmasOfKind || !failed_.insert(root).second) throw NoLemma{};
     const Lemma lemma = learned(pattern, value, levels);
     failed_.erase(root);
@@ -148,7 +145,7 @@ class Existence::Lesson {
         conjuncts.push_back(logic_.negated(call.guard));
         continue;
       }
-      auto child = std::ranges::find_if(children, [&](const auto& on_one) { return is(root_of(on_one[0]), root_of(call)); });
+      auto child = std::ranges::find_if(children, [&](const auto& on_one) { return is(root_of(logic_, on_one[0]), root_of(logic_, call)); });
       (child == children.end() ? children.emplace_back() : *child).push_back(call);
     }
     std::uint32_t below = 0;
@@ -160,8 +157,8 @@ class Existence::Lesson {
       Rewriter instance(logic_);
       put_calls(instance, pattern_of(child).calls, child);
       conjuncts.push_back(instance(lemma.formula));
-      conjuncts.push_back(logic_.negated(logic_.same(root_of(child[0]), logic_.null)));
-      if (lemma.sets_links) subject.new_roots.push_back(root_of(child[0]));
+      conjuncts.push_back(logic_.negated(logic_.same(root_of(logic_, child[0]), logic_.null)));
+      if (lemma.sets_links) subject.new_roots.push_back(root_of(logic_, child[0]));
       below = std::max(below, lemma.levels);
     }
     subject.formula = logic_.all(conjuncts);

@@ -6,7 +6,6 @@
 #pragma once
 
 #include <map>
-#include <source_location>  // TUNING
 
 #include "logic/logic.hpp"
 
@@ -16,7 +15,7 @@ namespace heapsum::unfold {
 __extension__ using Wide = __int128;
 
 /// Thrown where a lemma would need numbers or terms beyond those that are supported.
-struct NoLemma { NoLemma(std::source_location l = std::source_location::current()) { if (std::getenv("WHY")) std::fprintf(stderr, "NOLEMMA %s:%d\n", l.file_name(), int(l.line())); } };  // TUNING
+struct NoLemma {};
 
 Wide wide_of(const Expr& numeral);
 

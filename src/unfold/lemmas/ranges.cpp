@@ -40,7 +40,7 @@ Ranges::Measures measures_of(Logic& logic, RecursionId id) {
     for (std::size_t j = 0; j < i; ++j) m.quantities.emplace_back(numbers[i] - numbers[j]);
   for (std::size_t i = 0, count = m.quantities.size(); i < count; ++i) m.quantities.emplace_back(-m.quantities[i]);
 
-  if (!recursion.loop && !logic.is_reference(m.results[0])) flags.insert(flags.begin(), is_positive(logic, m.results[0]));
+  if (const Expr is_good = is_valid(logic, id, m.results); !is(is_good, logic.yes)) flags.insert(flags.begin(), is_good);
   for (std::size_t bits = 0; bits < std::size_t{1} << flags.size(); ++bits) {
     Exprs literals;
     for (std::size_t i = 0; i < flags.size(); ++i)
@@ -212,11 +212,6 @@ struct Ranges::Table {
   std::vector<std::set<syntax::ExprId>> wrapping;  // by recursion
 };
 
-Expr is_positive(const Logic& logic, const Expr& result) {
-  if (result.is_bool()) return result;
-  return result.is_int() ? logic.at_most(logic.number(0), result) : logic.yes;
-}
-
 Ranges::Ranges(Logic& logic, const Limits& limits, Costs& costs, std::shared_ptr<const Table> known)
     : logic_(logic), table_(std::move(known)) {
   constexpr std::uint32_t kMostRows = 64, kRowsWithoutBound = 4;
@@ -237,6 +232,9 @@ bool Ranges::may_wrap(RecursionId recursion, syntax::ExprId operation) const {
   return table_->wrapping[recursion].contains(operation);
 }
 
+// UNFOLD unfold/prune                                        ours
+//   from   (λ f a… n v)                   a call that waits
+//   to     ρ = ⋀ (case ⇒ lo ≤ q ≤ hi)     over the cases and quantities of f, as proved for k + 1 − n levels
 Expr Ranges::of(const Level::Call& call, std::uint32_t levels, const Reader& read) {
   const std::size_t row = std::min<std::size_t>(levels, table_->rows.size() - 1);
   const Measures& m = measures_[call.recursion];

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Rule unfold/prune: what a waiting call can return, and which numbers its root can have.
 //
-// The calls of a recursion fall into cases by their flags and by whether their result is true or not negative. For each case and
+// The calls of a recursion fall into cases by their flags and by whether their result is good (`is_valid`). For each case and
 // each number of levels, the solver proves the least and the greatest value of some quantities. The proof is an induction: it
 // looks at one level with arbitrary aliases, whose own calls have the ranges of one level less.
 #pragma once
@@ -39,8 +39,5 @@ class Ranges {
   std::shared_ptr<const Table> table_;
   std::map<std::pair<RecursionId, std::size_t>, Expr> lemmas_;  // by row of the table
 };
-
-/// States that a first result is true, or not negative. That mostly means that the subtree is valid.
-Expr is_positive(const Logic& logic, const Expr& result);
 
 }  // namespace heapsum::unfold

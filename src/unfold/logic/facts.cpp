@@ -20,11 +20,6 @@ Facts::Facts(Logic& logic, const Limits& limits, Costs& costs)
   params.set("auto_config", false);
   params.set("arith.solver", kPlainSimplex);
   params.set("arith.propagate_eqs", false);
-  if (const char* tune = std::getenv("TUNE")) {  // TUNING
-    std::istringstream in(tune);
-    for (std::string name, value; in >> name >> value;)
-      value == "true" || value == "false" ? params.set(name.c_str(), value == "true") : params.set(name.c_str(), static_cast<unsigned>(std::stoul(value)));
-  }
   solver_.set(params);
   add(logic.axioms());
   const Budget& budget = limits.of_solver.budget;

@@ -102,6 +102,7 @@ class Logic {
   // Objects.
 
   const Field& field(syntax::ClassId of, syntax::FieldSlot slot);
+  [[nodiscard]] const std::deque<Field>& fields() const { return fields_; }
   /// Returns null unless the term is the content of a field.
   [[nodiscard]] const Field* field_of(const Expr& e) const;
   /// Requires: the holder is not an `if`.
@@ -146,6 +147,8 @@ class Logic {
   const Expr yes, no, null;
   /// The entry's receiver, the holder of the static fields, and what a printer returns.
   const Expr self, statics, printed;
+  /// A cache of `is_valid`.
+  std::map<RecursionId, Expr> results_of_null;
 };
 
 }  // namespace heapsum::unfold

@@ -35,6 +35,16 @@ const Subtree* Calls::subtree_at(const Expr& root) const {
   return found == by_root_.end() || subtrees_[found->second].calls.empty() ? nullptr : &subtrees_[found->second];
 }
 
+bool Calls::is_awake(const Expr& object) const {
+  const auto found = by_root_.find(object);
+  return found != by_root_.end() && subtrees_[found->second].is_awake;
+}
+
+bool Calls::has_open_subtree() const {
+  return std::ranges::any_of(beyond_, [&](const Expr& root) { return !nulls_.contains(root); }) ||
+         std::ranges::any_of(subtrees_, [&](const Subtree& s) { return s.waits() && !nulls_.contains(s.root); });
+}
+
 Exprs Calls::compared_with(const Expr& e) const {
   const auto found = compared_.find(e);
   return found == compared_.end() ? Exprs{} : found->second;
@@ -61,7 +71,7 @@ Hooks Calls::hooks(const Expr& live, std::uint32_t level) {
       }};
 }
 
-// RULE   unfold/wait                                         ours
+// UNFOLD unfold/wait                                         ours
 //   from   (F W g f(a…))                  the invariant calls f on level n under the guard g; the root of a… is not null
 //   to     (F ∧ (g ⇒ λ) ∧ (λ ⇒ ρ)  W + (λ f a… n v)  v)      λ and v are new constants, and ρ is by unfold/prune
 //   also   an equal call of W on that level is used again
@@ -70,6 +80,7 @@ Exprs Calls::wait(const Level::Call& made, std::uint32_t level) {
   const Recursion& recursion = logic_.plan.recursions[made.recursion];
   if (level > levels_) {
     facts_.add(logic_.negated(made.guard));
+    facts_.append(beyond_, root_of(logic_, made));
     Exprs none;
     for (const syntax::Type type : recursion.results) none.push_back(logic_.default_of(type));
     return none;
@@ -99,7 +110,7 @@ Exprs Calls::wait(const Level::Call& made, std::uint32_t level) {
   return call.results;
 }
 
-// RULE   unfold/unfold                                       ours
+// UNFOLD unfold/unfold                                       ours
 //   from   (F  W + (λ f a… n v))          the root of a… is awake
 //   to     (F′ ∧ (λ ⇒ v = e ∧ no error)  W′)       e is the body of f on the input heap, merged; its calls go by unfold/wait
 void Calls::unfold_due() {
@@ -115,7 +126,7 @@ void Calls::unfold_due() {
   }
 }
 
-// RULE   unfold/wake                                         ours
+// UNFOLD unfold/wake                                         ours
 //   from   (F W t)                        the method reads, writes, tests or compares t, or the invariant reads it outside its recursions
 //   to     (F′ W′)                        t is awake, and unfold/unfold applies to each call on it
 void Calls::wake(const Expr& object) {

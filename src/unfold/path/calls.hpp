@@ -41,6 +41,10 @@ class Calls {
   }
   /// The facts say from now on that the reference is not null.
   void note_object(const Expr& e) { facts_.note(objects_, e); }
+  void note_null(const Expr& e) { facts_.note(nulls_, e); }
+  /// True unless the path's own tests leave no subtree open. An input with more levels may then take it.
+  [[nodiscard]] bool has_open_subtree() const;
+  [[nodiscard]] bool is_awake(const Expr& object) const;
   [[nodiscard]] bool is_object(const Expr& e) const { return objects_.contains(e); }
 
   /// States that nobody has read a link of the object, and that no other claim with another token is on it.
@@ -72,7 +76,8 @@ class Calls {
   ExprMap<std::size_t> by_root_;
   std::deque<std::size_t> due_;  // calls whose root is awake; empty between operations
   Exprs reads_;
-  ExprSet is_read_, objects_, entered_;
+  Exprs beyond_;  // the roots of calls that the bound forbids
+  ExprSet is_read_, objects_, nulls_, entered_;
   ExprMap<Exprs> compared_;
   std::uint64_t unfoldings_ = 0;
 };

@@ -139,9 +139,7 @@ std::vector<bool> implied(Session& s, const Exprs& claims, const std::function<v
   }
 }
 
-}  // namespace
-
-std::vector<FoldedCall> folded_calls(Session& s, const Names& names) {
+std::vector<FoldedCall> waiting_calls(Session& s, TermPrinter& printer) {
   Logic& logic = s.logic;
   std::vector<const Call*> waiting;
   Exprs are_dead;
@@ -165,7 +163,6 @@ std::vector<FoldedCall> folded_calls(Session& s, const Names& names) {
     if (!has_value) values[i].reset();
   }
   const std::vector<bool> holds = implied(s, claims);
-  TermPrinter printer(s, names);
   std::vector<FoldedCall> all;
   for (std::size_t i = 0; i < waiting.size(); ++i) {
     if (is_dead[i]) continue;
@@ -176,6 +173,22 @@ std::vector<FoldedCall> folded_calls(Session& s, const Names& names) {
                    levels == semantics::kUnbounded ? std::nullopt : std::optional(levels)});
   }
   return all;
+}
+
+}  // namespace
+
+Folded folded_calls(Session& s, const Names& names) {
+  TermPrinter printer(s, names);
+  Folded folded{waiting_calls(s, printer), {}, s.limits.levels != semantics::kUnbounded && s.calls.has_open_subtree()};
+  for (const auto& [call, arguments] : s.mirror.rechecked()) {
+    using enum guard::Call::Ending::Form;
+    FoldedCall& shown = folded.rechecks.emplace_back();
+    shown.method = names.method(syntax::MethodId(call->method));
+    shown.result = call->ending.form == error ? "error" : call->ending.form == holds ? "true" : "false";
+    for (std::size_t i = 0; i < arguments.size(); ++i)
+      if (i > 0 || !(is(arguments[0], s.logic.self) || is(arguments[0], s.logic.null))) shown.arguments.push_back(printer.text(arguments[i]));
+  }
+  return folded;
 }
 
 }  // namespace heapsum::unfold

@@ -157,15 +157,15 @@ Exprs pin(Session& s, const InputHeap& input) {
 
 }  // namespace
 
-std::optional<InputHeap> completed_input(Session& session) {
-  Completion completion(session.logic, session.facts, session.calls, nullptr);
-  if (completion.run(session.limits.levels) != Answer::sat || simplify(session, completion.assumptions()) != Answer::sat)
+std::optional<InputHeap> completed_input(Session& session, std::optional<std::size_t> most) {
+  Completion completion(session, Completion::Depth::to_the_end);
+  if (completion.run(most) != Answer::sat || simplify(session, completion.assumptions()) != Answer::sat)
     return std::nullopt;
   return InputReader(session).read();
 }
 
 Answer takes_input(Session& session, const InputHeap& input, const std::pair<semantics::Value, semantics::Value>& results) {
-  Completion completion(session.logic, session.facts, session.calls, nullptr);
+  Completion completion(session, Completion::Depth::to_the_end);
   const Exprs objects = pin(session, input);
   const auto term_of = [&](const semantics::Value& v, bool is_concrete) -> Expr {
     if (const auto* f = std::get_if<guard::Formula>(&v)) return session.mirror.image(*f);
@@ -176,7 +176,7 @@ Answer takes_input(Session& session, const InputHeap& input, const std::pair<sem
     if (l.is_symbolic()) return session.mirror.reference(static_cast<guard::TermId>(l.index()));
     return is_concrete && l.is_input() ? objects[l.index()] : session.mirror.object(semantics::deferred::label_of(l));
   };
-  const Answer answer = completion.run(session.limits.levels);
+  const Answer answer = completion.run();
   if (answer != Answer::sat) return answer;
   const Expr symbolic = term_of(results.first, false), concrete = term_of(results.second, true);
   if (!z3::eq(symbolic.get_sort(), concrete.get_sort())) return Answer::unsat;

@@ -14,10 +14,11 @@ using guard::Term;
 
 constexpr std::int64_t kLargestInt = std::numeric_limits<std::int32_t>::max();
 
-Mirror::Mirror(Logic& logic, Facts& facts, Calls& calls, const guard::Terms& terms, guard::TraceView& view)
+Mirror::Mirror(Logic& logic, Facts& facts, Calls& calls, Rechecks& rechecks, const guard::Terms& terms, guard::TraceView& view)
     : logic_(logic),
       facts_(facts),
       calls_(calls),
+      rechecks_(rechecks),
       formulas_(terms),
       view_(view),
       roots_{logic.self},
@@ -53,7 +54,7 @@ void Mirror::follow(const guard::Trace& trace) {
     const guard::Entry& entry = view_.links[i]->entry;
     // Paths part at tests, so these are the places to come back to.
     const auto* literal = std::get_if<guard::Literal>(&entry);
-    if (scopes_.empty() || (literal != nullptr && literal->role == guard::Literal::Role::test)) {
+    if (scopes_.empty() || std::holds_alternative<guard::Call>(entry) || (literal != nullptr && literal->role == guard::Literal::Role::test)) {
       facts_.push();
       scopes_.push_back(i);
     }
@@ -87,8 +88,12 @@ void Mirror::enter(const Expr& reference) {
   if (!is(reference, logic_.null)) calls_.wake(reference);
 }
 
+const Field& Mirror::field_at(const guard::Place& place) {
+  return logic_.field(syntax::ClassId(place.access->owner), syntax::FieldSlot(place.access->slot));
+}
+
 Expr Mirror::read(const guard::Place& place) {
-  const Field& f = logic_.field(syntax::ClassId(place.access->owner), syntax::FieldSlot(place.access->slot));
+  const Field& f = field_at(place);
   const Expr holder = reference(place.base);
   enter(holder);
   std::vector<guard::WriteId> writes;
@@ -99,7 +104,7 @@ Expr Mirror::read(const guard::Place& place) {
   if (f.type.kind == syntax::Type::Kind::object && logic_.program[f.type.of].is_stream)
     facts_.add(logic_.negated(logic_.same(value, logic_.null)));
   for (auto w = writes.rbegin(); w != writes.rend(); ++w)
-    value = logic_.choose(logic_.same(holder, writes_[*w - 1].first), writes_[*w - 1].second, value);
+    value = logic_.choose(logic_.same(holder, heap_.writes[*w - 1].holder), heap_.writes[*w - 1].value, value);
   if (view_.terms[place.base].form == Term::Form::select)
     value = logic_.choose(logic_.same(holder, logic_.null), logic_.default_of(f.type), value);
   return value;
@@ -112,6 +117,7 @@ Expr Mirror::added_object(const Term& term) {
   facts_.add(logic_.has_tag(image, syntax::ClassId(kind.of), kind.origin));
   facts_.add(serial_(image) == logic_.number(term.label));
   calls_.note_object(image);
+  if (kind.origin == guard::Kind::Origin::allocated) facts_.note(heap_.allocated, image);
   return image;
 }
 
@@ -140,7 +146,41 @@ void Mirror::add(const Term& term) {
 void Mirror::add(const guard::Write& write) {
   const Expr holder = reference(write.place.base);
   if (write.cause != guard::Write::Cause::published) enter(holder);
-  facts_.append(writes_, std::pair(holder, image(write.value)));
+  facts_.append(heap_.writes, ChangedHeap::Write{&field_at(write.place), holder, image(write.value)});
+}
+
+Exprs Mirror::arguments_of(const guard::Call& call) {
+  Exprs all;
+  for (const guard::Content& argument : call.arguments) all.push_back(image(argument));
+  return all;
+}
+
+Rechecks::Result Mirror::recheck(const guard::Call& call) {
+  ChangedHeap heap{.writes = {}, .allocated = heap_.allocated};
+  // A later test may have shown that a reference is a root.
+  for (const auto& [field, holder, value] : heap_.writes) {
+    const ChangedHeap::Write write{field, spelled(holder), logic_.is_reference(value) ? spelled(value) : value};
+    std::erase_if(heap.writes, [&](const ChangedHeap::Write& w) { return w.field == write.field && is(w.holder, write.holder); });
+    heap.writes.push_back(write);
+  }
+  return rechecks_.call(syntax::MethodId(call.method), arguments_of(call), std::move(heap));
+}
+
+/// A call that may not end is no pass, so it counts among those that return false. No completion has such a call.
+Expr Mirror::ends_as(const Rechecks::Result& result, const guard::Call::Ending& ending) const {
+  const auto is_ending = [&](std::int64_t number) { return logic_.same(result.ending, logic_.number(number)); };
+  switch (ending.form) {
+    case guard::Call::Ending::Form::holds: return logic_.both(is_ending(kEndsNormally), result.value);
+    case guard::Call::Ending::Form::fails:
+      return logic_.either(is_ending(kMayNotEnd), logic_.both(is_ending(kEndsNormally), logic_.negated(result.value)));
+    case guard::Call::Ending::Form::error: break;
+  }
+  return is_ending(ending_of({static_cast<semantics::OutcomeKind>(ending.kind), syntax::ExprId(ending.where)}));
+}
+
+void Mirror::add(const guard::Call& call) {
+  facts_.add(ends_as(recheck(call), call.ending));
+  facts_.append(rechecked_, std::pair(&call, arguments_of(call)));
 }
 
 void Mirror::add(const guard::Symbol& symbol) {
@@ -165,7 +205,7 @@ void Mirror::add(const Fact& fact) {
   facts_.add(formula_of(fact));
   if (fact.form == Fact::Form::among) return;
   const Expr a = reference(fact.a), b = reference(fact.b);
-  if (fact.form == Fact::Form::apart && is(b, logic_.null)) calls_.note_object(a);
+  if (is(b, logic_.null)) fact.form == Fact::Form::apart ? calls_.note_object(a) : calls_.note_null(a);
   if (fact.form == Fact::Form::apart || is(b, logic_.null)) return;
   for (const auto& [one, other] : {std::pair(a, b), std::pair(b, a)})
     if (calls_.subtree_at(one) == nullptr && calls_.subtree_at(other) != nullptr) facts_.note(spellings_, one, other);

@@ -7,14 +7,14 @@
 
 #include <heapsum/guard/trace/view.hpp>
 
-#include "path/calls.hpp"
+#include "path/rechecks.hpp"
 
 namespace heapsum::unfold {
 
 class Mirror {
  public:
   /// States the invariants. The view is that of the oracle whose traces are followed.
-  Mirror(Logic& logic, Facts& facts, Calls& calls, const guard::Terms& terms, guard::TraceView& view);
+  Mirror(Logic& logic, Facts& facts, Calls& calls, Rechecks& rechecks, const guard::Terms& terms, guard::TraceView& view);
 
   /// Leaves the view at the trace too.
   void follow(const guard::Trace& trace);
@@ -29,6 +29,12 @@ class Mirror {
   [[nodiscard]] const Exprs& roots() const { return roots_; }
   /// Returns the constant of a given or allocated object, by its guard::Term::label.
   Expr object(std::uint32_t label);
+  /// States the call on the heap that the trace leaves.
+  Rechecks::Result recheck(const guard::Call& call);
+  /// Returns the condition that it ends as the entry says.
+  [[nodiscard]] Expr ends_as(const Rechecks::Result& result, const guard::Call::Ending& ending) const;
+  /// The calls in the trace, with their arguments.
+  [[nodiscard]] const std::vector<std::pair<const guard::Call*, Exprs>>& rechecked() const { return rechecked_; }
 
  private:
   void add(const guard::Term& term);
@@ -37,7 +43,10 @@ class Mirror {
   void add(const guard::Literal& literal);
   void add(const guard::Fact& fact);
   void add(const guard::Element&) {}
+  void add(const guard::Call& call);
+  Exprs arguments_of(const guard::Call& call);
   Expr added_object(const guard::Term& term);
+  const Field& field_at(const guard::Place& place);
   Expr read(const guard::Place& place);
   Expr formula_of(const guard::Fact& fact);
   void enter(const Expr& reference);
@@ -52,6 +61,7 @@ class Mirror {
   Logic& logic_;
   Facts& facts_;
   Calls& calls_;
+  Rechecks& rechecks_;
   const guard::Terms& formulas_;
   guard::TraceView& view_;
   Exprs roots_, primitive_roots_;
@@ -62,7 +72,8 @@ class Mirror {
   std::vector<const guard::TraceLink*> links_;
   std::vector<std::size_t> scopes_;  // how many links there were at each push
   Exprs terms_, bools_, numbers_;
-  std::vector<std::pair<Expr, Expr>> writes_;  // holder and value
+  ChangedHeap heap_;
+  std::vector<std::pair<const guard::Call*, Exprs>> rechecked_;
   ExprMap<guard::TermId> by_image_;
   ExprMap<Expr> spellings_;  // of references that equal the root of a call
   std::unordered_map<guard::NodeRef, Expr, guard::NodeHash> images_;

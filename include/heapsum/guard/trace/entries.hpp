@@ -118,7 +118,26 @@ struct Element {
   bool is_write = false;
 };
 
-using Entry = std::variant<Term, Write, Symbol, Literal, Fact, Element>;
+/// A field, by the class that declares it.
+struct FieldName {
+  std::uint32_t owner = 0, slot = 0;
+};
+
+/// A call of an unfolded invariant on the heap as it is at this entry, and how it ends. Only the oracle that unfolds the
+/// invariant knows what that says of the input.
+struct Call {
+  struct Ending {
+    enum class Form : std::uint8_t { holds, fails, error };
+    Form form = Form::holds;
+    std::uint8_t kind = 0;    // error: the outcome, as the machine numbers it
+    std::uint32_t where = 0;  // error: the expression
+  };
+  std::uint32_t method = 0;
+  std::vector<Content> arguments{};  // the receiver first
+  Ending ending{};
+};
+
+using Entry = std::variant<Term, Write, Symbol, Literal, Fact, Element, Call>;
 
 struct TraceLink {
   Entry entry;

@@ -121,6 +121,7 @@ class TraceView {
   void add(const Literal& l);
   void add(const Fact& f) { add_change(Change::Form::fact, f); }
   void add(const Element&) {}
+  void add(const Call&) {}
   Change& add_change(Change::Form form, Fact fact);
   void add_read(const Place& place, const Content& value);
   void remove_term();

@@ -144,6 +144,8 @@ class TraceNames {
     numbers_.push_back(static_cast<std::uint32_t>(assignments_.size()));
   }
 
+  static void add(const guard::Call&) {}
+
   void add(const guard::Element& element) {
     AccessPathPtr name = derived(
         field_at(element.place),

@@ -82,6 +82,7 @@ class Translation {
   void add(const guard::Symbol& symbol);
   void add(const guard::Literal& literal);
   void add(const guard::Element& element);
+  void add(const guard::Call&) {}
   void add(const guard::Fact&) {}
   void add_test(std::size_t event);
   void add_holders(std::size_t event);

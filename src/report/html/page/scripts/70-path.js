@@ -74,10 +74,16 @@ const definitionRows = (definitions) => definitions.map(({ name, value }) => [na
 const writeRows = (path) => (path.writes ?? []).map(({ number, field, value }) => [String(number), `${field} := ${value}`]);
 const ownTexts = (path) => [...path.condition, ...writeRows(path).flat(), path.result ?? ""];
 
+function foldedRows(path) {
+  const levels = (call) => (call.levels === undefined ? "any depth" : `up to ${call.levels} ${call.levels === 1 ? "level" : "levels"}`);
+  return (path.folded ?? []).map((call) => [call.heap === "changed" ? "changed heap" : levels(call),
+    `${call.method}(${call.arguments.join(", ")})${call.result ? ` = ${call.result}` : ""}${call.guard === "true" ? "" : ` if ${call.guard}`}`]);
+}
+
 function effectSections(path) {
   const names = definitionRows(definitionsFor(ownTexts(path), path));
   const hasLateReads = path.writes && [...ownTexts(path), ...names.flat()].some((text) => /@\d/.test(text));
-  return [formulaSection("writes", "Writes", writeRows(path)), formulaSection("names", "Short names", names),
+  return [formulaSection("folded", "Folded calls of the invariant", foldedRows(path)), formulaSection("writes", "Writes", writeRows(path)), formulaSection("names", "Short names", names),
     hasLateReads ? make("p", { class: "soft" }, make("code", {}, "a.f"), " is a field at the start, and ", make("code", {}, "a.f@2"), " is that field after write 2.") : null];
 }
 

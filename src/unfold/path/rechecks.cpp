@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "path/rechecks.hpp"
+
+#include <algorithm>
+#include <ranges>
+
+namespace heapsum::unfold {
+
+Expr Rechecks::read(const ChangedHeap& heap, const Field& f, const Expr& holder) {
+  const auto is_of_input = [&](const Expr& e) { return logic_.field_of(e) != nullptr || is(e, logic_.self); };
+  const auto is_other_object = [&](const Expr& a, const Expr& b) {
+    return heap.allocated.contains(a) && (is_of_input(b) || heap.allocated.contains(b));
+  };
+  std::vector<Leaf> cases;
+  std::optional<Expr> value;
+  for (const ChangedHeap::Write& write : heap.writes | std::views::reverse) {
+    if (write.field != &f) continue;
+    if (is(write.holder, holder)) {
+      value = write.value;
+      break;
+    }
+    const Expr hits = logic_.same(holder, write.holder);
+    if (is_other_object(holder, write.holder) || is_other_object(write.holder, holder) || aliases_.is_known_false(hits)) continue;
+    // Each case of a reference would get its own calls, so a query is worth its price there.
+    if (!f.type.is_reference() || !aliases_.are_apart(holder, write.holder)) cases.push_back({hits, write.value});
+  }
+  if (!value) value = calls_.read(f, holder);
+  for (const Leaf& one : cases | std::views::reverse) value = logic_.choose(one.when, one.value, *value);
+  return *value;
+}
+
+Hooks Rechecks::hooks(const ChangedHeap& heap, const Recheck* caller, Endings& endings) {
+  const Expr live = caller != nullptr ? caller->guard : logic_.yes;
+  const std::size_t first = rechecks_.size();
+  const auto wait = [=, this, &heap, &endings](RecursionId id, const Exprs& arguments, const Expr& guard) {
+    auto call = std::find_if(rechecks_.begin() + static_cast<std::ptrdiff_t>(first), rechecks_.end(), [&](const Recheck& c) {
+      return c.recursion == id && std::ranges::equal(c.arguments, arguments, ByAddress());
+    });
+    if (call == rechecks_.end()) {
+      const Level::Call made{id, arguments, logic_.fresh(live.get_sort()), arbitrary_results(logic_, id)};
+      facts_.append(rechecks_, Recheck{made, &heap, caller, logic_.fresh(logic_.context().int_sort()), logic_.no});
+      call = rechecks_.end() - 1;
+    }
+    facts_.add(logic_.implies(logic_.both(live, guard), call->guard));
+    endings.push_back({logic_.both(guard, logic_.negated(logic_.same(call->ending, logic_.number(kEndsNormally)))), call->ending});
+    return call->results;
+  };
+  return {.read = [this, &heap](const Field& f, const Expr& holder) { return read(heap, f, holder); },
+          .call = wait,
+          .fail = [this, &endings](const Site& site, const Expr& guard) { endings.push_back({guard, logic_.number(ending_of(site))}); },
+          .is_object = [this](const Expr& e) { return calls_.is_object(e); }};
+}
+
+Expr Rechecks::first_of(const Endings& endings) const {
+  Expr ending = logic_.number(kEndsNormally);
+  for (const Leaf& one : endings | std::views::reverse) ending = logic_.choose(one.when, one.value, ending);
+  return ending;
+}
+
+Rechecks::Result Rechecks::call(syntax::MethodId invariant, const Exprs& arguments, ChangedHeap heap) {
+  aliases_.tell_roots_apart();
+  const std::size_t first = rechecks_.size();
+  Endings endings;
+  std::set<Site> sites;
+  Hooks outside = hooks(facts_.append(heaps_, std::move(heap)), nullptr, endings);
+  outside.fail = [&sites, fail = outside.fail](const Site& site, const Expr& guard) {
+    sites.insert(site);
+    fail(site, guard);
+  };
+  const Expr value = evaluated(logic_, outside, invariant, arguments);
+  settle(first);
+  return {value, first_of(endings), std::move(sites)};
+}
+
+/// True if the method has been at the root, and the call is not on a cycle.
+bool Rechecks::is_on_path(const Recheck& call) const {
+  const Expr& root = root_of(logic_, call);
+  for (const Recheck* above = call.caller; above != nullptr; above = above->caller)
+    if (is(root_of(logic_, *above), root)) return false;
+  return call.heap->allocated.contains(root) || calls_.is_awake(root);
+}
+
+/// Unfolds or matches the calls from `first` on, and those that they make.
+void Rechecks::settle(std::size_t first) {
+  // A fault may share subtrees, and then the number of calls grows exponentially with the path.
+  constexpr std::size_t kMostAtOnce = 2000;
+  for (std::size_t i = first; i < rechecks_.size(); ++i) {
+    Recheck& call = rechecks_[i];
+    if (i - first < kMostAtOnce && is_on_path(call)) {
+      open(call);
+    } else {
+      call.is_matched = matched(call);
+    }
+  }
+}
+
+void Rechecks::unfold(std::size_t i) {
+  const std::size_t first = rechecks_.size();
+  open(rechecks_[i]);
+  settle(first);
+}
+
+// UNFOLD unfold/reopen                                       ours
+//   from   (F W  C + (λ f a… H v ε))      a call on the changed heap H; its root is allocated or awake, or unfold/complete names it
+//   to     (F′ ∧ (λ ⇒ v = e ∧ ε = ε′)  W′  C′)     e is the body of f on H, merged, and ε′ its first error or that of its calls
+//   also   the root is woken, so that the calls on its children have input calls to match
+void Rechecks::open(Recheck& call) {
+  call.is_unfolded = true;
+  facts_.on_pop([&call] { call.is_unfolded = false; });
+  if (!call.heap->allocated.contains(root_of(logic_, call))) calls_.wake(root_of(logic_, call));
+  Endings endings;
+  const Exprs results = evaluated(logic_, hooks(*call.heap, &call, endings), call.recursion, call.arguments);
+  for (std::size_t i = 0; i < results.size(); ++i) facts_.add(logic_.implies(call.guard, logic_.same(call.results[i], results[i])));
+  facts_.add(logic_.implies(call.guard, logic_.same(call.ending, first_of(endings))));
+}
+
+Expr Rechecks::is_outside(const Recheck& call, const Expr& reference) {
+  if (kind_of(reference) == Z3_OP_ITE)
+    return logic_.choose(reference.arg(0), is_outside(call, reference.arg(1)), is_outside(call, reference.arg(2)));
+  if (is(reference, logic_.null) || call.heap->allocated.contains(reference) || logic_.boxed_in(reference) != nullptr) return logic_.yes;
+  Footprints& footprints = frames_()->footprints();
+  // The parents of a reference that is no root, such as a parameter, are followed as far as those of any root.
+  const Subtree* own = calls_.subtree_at(reference);
+  std::uint32_t steps = 0;
+  for (const Call& input : calls_.all())
+    if (own == nullptr || is(root_of(logic_, input), reference)) steps = std::max(steps, input.level);
+  Exprs reasons{logic_.same(reference, logic_.null)};
+  for (const std::size_t i : calls_.subtree_at(root_of(logic_, call))->calls) {
+    const Call& input = calls_.all()[i];
+    if (std::ranges::includes(footprints.links(input.recursion), footprints.links(call.recursion)))
+      reasons.push_back(logic_.both(input.guard, footprints.excludes(input, reference, steps, calls_.reader())));
+  }
+  return logic_.any(reasons);
+}
+
+// UNFOLD unfold/match                                        ours
+//   from   (F W  C + (λ f a… H v ε))      (λ′ f a′… n v′) is in W, with the same root r
+//   when   λ′ holds, and the lemma of f relates a… in H with a′… in the input
+//          each write of H to a field that f reads below r stores the old value, or its holder is outside by unfold/separate
+//          each write to a field that f reads elsewhere through r stores the old value, or its holder is allocated
+//   to     v = v′, and the call ends normally
+Expr Rechecks::matched(const Recheck& call) {
+  const Subtree* subtree = calls_.subtree_at(root_of(logic_, call));
+  Frames* frames = subtree != nullptr ? frames_() : nullptr;
+  if (frames == nullptr) return logic_.no;
+  const Frames::Heaps heaps{calls_.reader(), [&](const Field& f, const Expr& holder) { return read(*call.heap, f, holder); },
+                            [&](const Expr& reference) { return is_outside(call, reference); }};
+  Exprs unchanged;
+  ExprMap<Expr> outside;
+  for (const auto& [field, holder, value] : call.heap->writes) {
+    const Frames::Reach reach = frames->reach_of(*field);
+    if (reach == Frames::Reach::nowhere || call.heap->allocated.contains(holder)) continue;
+    Expr is_harmless = logic_.same(holder, logic_.null);
+    if (reach == Frames::Reach::below_root) {
+      if (!outside.contains(holder)) outside.emplace(holder, is_outside(call, holder));
+      is_harmless = outside.at(holder);
+    }
+    unchanged.push_back(logic_.either(is_harmless, logic_.same(value, calls_.read(*field, holder))));
+  }
+  Exprs cases;
+  for (const std::size_t i : subtree->calls) {
+    const Call& old = calls_.all()[i];
+    if (old.recursion != call.recursion) continue;
+    cases.push_back(logic_.all({old.guard, logic_.all(unchanged), frames->matches(old, call.arguments, heaps)}));
+    Exprs same{logic_.same(call.ending, logic_.number(kEndsNormally))};
+    for (std::size_t r = 0; r < old.results.size(); ++r) same.push_back(logic_.same(call.results[r], old.results[r]));
+    facts_.add(logic_.implies(cases.back(), logic_.all(same)));
+  }
+  return logic_.any(cases);
+}
+
+}  // namespace heapsum::unfold
