@@ -22,7 +22,6 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
   TraceUnfolder(Subjects subjects, std::unique_ptr<solver::Solver> of_traces, Limits limits)
       : subjects_(subjects), inner_(std::move(of_traces)), traces_(*inner_->traces()), limits_(std::move(limits)) {}
 
-  ~TraceUnfolder() override { if (!std::getenv("DBG")) return; std::fprintf(stderr, "DBG completed %lu refuted %lu lemmas %lu unfoldings %lu;", costs_.completed, costs_.refuted, costs_.lemmas, costs_.unfoldings); const char* n[] = {"derive", "decide", "alias", "identify", "confirm", "tell"}; for (int p = 0; p < 6; ++p) std::fprintf(stderr, " %s u%ld/%.2f s%ld/%.2f", n[p], g_count[p][0], g_time[p][0], g_count[p][1], g_time[p][1]); std::fprintf(stderr, "\n"); }  // TUNING
   // These do not depend on the invariant.
 
   guard::Verdict ask(const guard::Path& path, Formula goal) override { return inner_->ask(path, goal); }
@@ -64,7 +63,6 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
     using enum guard::Call::Ending::Form;
     const std::vector<guard::Call::Ending> unknown{{holds}, {fails}};
     return explored(trace, unknown, [&](Session& s) {
-      Phase ph(5);  // TUNING
       const Scope scope(s.facts);
       Rechecks::Result result = s.mirror.recheck(call);
       if (s.facts.refutes(s.logic.negated(s.mirror.ends_as(result, {holds})))) return std::vector<guard::Call::Ending>{{holds}};
@@ -85,7 +83,6 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
     view().follow(trace);
     const TermId t = view().term_count() - 1;
     const std::optional<TermId> same = explored(trace, std::optional<TermId>(), [&](Session& s) -> std::optional<TermId> {
-      Phase ph(3);  // TUNING
       const Expr own = s.mirror.reference(t);
       for (const Expr& other : s.calls.compared_with(own))
         if (const auto y = s.mirror.term_of(other); y && *y < t && s.facts.refutes(s.logic.negated(s.logic.same(own, other)))) return y;
@@ -116,7 +113,6 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
 
   Answer confirm(const Config& ended) override {
     return explored(ended.trace, Answer::unknown, [&](Session& s) {
-      Phase ph(4);  // TUNING
       Completion completion(s, Completion::Depth::with_lemmas);
       const Answer answer = completion.run();
       if (answer == Answer::unsat) ++costs_.refuted;
@@ -188,7 +184,6 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
 
   /// The order of the queries depends on the test alone, since a path without any valid input refutes both sides.
   std::optional<std::size_t> refuted_side(Session& s, Formula f) {
-    Phase ph(1);  // TUNING
     const Expr test = s.mirror.image(f);
     const bool is_negated = kind_of(test) == Z3_OP_NOT;
     const Expr plain = is_negated ? s.logic.negated(test) : test;

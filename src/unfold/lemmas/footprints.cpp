@@ -116,6 +116,13 @@ Expr Footprints::bounds_of(const Level::Call& call, const Expr& object, const Re
   return logic_.all(all);
 }
 
+bool Footprints::has_ordered_keys(RecursionId id) const {
+  const std::vector<Bound>& bounds = lemmas_[id].bounds;
+  return std::ranges::any_of(bounds, [&](const Bound& a) {
+    return std::ranges::any_of(bounds, [&](const Bound& b) { return a.is_upper && !b.is_upper && is(a.quantity, b.quantity); });
+  });
+}
+
 // UNFOLD unfold/separate                                     ours
 //   from   (F W t)                        (λ f a… n v) is in W, with the root r
 //   when   λ holds and v is good; and t breaks a bound of f, or the parents of t lead to null and r is none of them
@@ -123,11 +130,7 @@ Expr Footprints::bounds_of(const Level::Call& call, const Expr& object, const Re
 Expr Footprints::excludes(const Level::Call& call, const Expr& object, std::uint32_t steps, const Reader& read) {
   const Lemmas& own = lemmas_[call.recursion];
   Exprs reasons{logic_.negated(bounds_of(call, object, read))};
-  // Keys between two bounds tell all subtrees apart already.
-  const bool is_search_tree = std::ranges::any_of(own.bounds, [&](const Bound& a) {
-    return std::ranges::any_of(own.bounds, [&](const Bound& b) { return a.is_upper && !b.is_upper && is(a.quantity, b.quantity); });
-  });
-  for (const Field* parent : is_search_tree ? std::vector<const Field*>{} : own.parents) {
+  for (const Field* parent : has_ordered_keys(call.recursion) ? std::vector<const Field*>{} : own.parents) {
     Exprs chain{object};
     while (chain.size() <= steps) chain.push_back(read_through(logic_, read, *parent, chain.back()));
     Expr leaves = logic_.no;

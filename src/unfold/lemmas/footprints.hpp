@@ -23,6 +23,10 @@ class Footprints {
   [[nodiscard]] const std::set<std::size_t>& links(RecursionId id) const { return lemmas_[id].links; }
   /// If this holds and the call is made, the object is null or not below its root. A parent is followed for so many steps.
   Expr excludes(const Level::Call& call, const Expr& object, std::uint32_t steps, const Reader& read);
+  /// True if the bounds enclose a key from both sides, which tells all subtrees apart.
+  [[nodiscard]] bool has_ordered_keys(RecursionId id) const;
+  /// Holds of each object below the root, if the call is made and good.
+  Expr bounds_of(const Level::Call& call, const Expr& object, const Reader& read);
 
  private:
   struct Bound {
@@ -41,7 +45,6 @@ class Footprints {
   void add_candidates(RecursionId id);
   /// Drops each candidate that does not follow from the others. Returns true if it has dropped one.
   bool drop_unproved(Facts& facts, RecursionId id);
-  Expr bounds_of(const Level::Call& call, const Expr& object, const Reader& read);
   /// The calls on a child whose lemmas cover all that lies below it for this recursion.
   [[nodiscard]] std::vector<const Level::Call*> covering(RecursionId id, const Expr& child) const;
 

@@ -69,7 +69,6 @@ Answer Facts::check(const Exprs& assumptions) {
   if (watch_) watch_->end();
   costs_.seconds += std::chrono::duration<double>(Budget::Clock::now() - begin).count();
   ++costs_.queries;
-  g_time[g_phase][result] += std::chrono::duration<double>(Budget::Clock::now() - begin).count(); ++g_count[g_phase][result];  // TUNING
   const std::uint64_t work =
       counts ? kWorkOfQuery + static_cast<std::uint32_t>(solver::z3_steps(solver_) - steps) / kStepsOfWork
              : 4 * kWorkOfQuery;

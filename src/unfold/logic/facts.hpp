@@ -17,8 +17,6 @@ namespace heapsum::unfold {
 
 using guard::Answer;
 
-inline int g_phase = 0; inline double g_time[8][3]; inline long g_count[8][3];  // TUNING
-struct Phase { int old; Phase(int p) : old(g_phase) { g_phase = p; } ~Phase() { g_phase = old; } };  // TUNING
 class Facts {
  public:
   /// The limits and the costs must outlive it.

@@ -8,13 +8,20 @@ namespace heapsum::unfold {
 
 class Aliases {
  public:
-  Aliases(Logic& logic, Facts& facts, const Calls& calls) : logic_(logic), facts_(facts), calls_(calls) {}
+  Aliases(Logic& logic, Facts& facts, Calls& calls) : logic_(logic), facts_(facts), calls_(calls) {}
 
   [[nodiscard]] bool is_known_false(const Expr& equation) const { return apart_.contains(equation); }
 
-  bool are_apart(const Expr& a, const Expr& b) {
-    const Expr equation = logic_.same(a, b);
-    return is_known_false(equation) || (facts_.refutes(equation) && facts_.note(apart_, equation));
+  /// The holder is about to be read, so the query may use what its own calls say.
+  bool are_apart(const Expr& holder, const Expr& other) {
+    const Expr equation = logic_.same(holder, other);
+    const auto is_refuted = [&] {
+      const Scope scope(facts_);
+      calls_.wake(holder);
+      facts_.add(equation);
+      return facts_.check() == Answer::unsat;
+    };
+    return is_known_false(equation) || (is_refuted() && facts_.note(apart_, equation));
   }
 
   /// Tells each root that the path has entered since the last call from the earlier ones, with one query. Before a fork, that
@@ -37,7 +44,7 @@ class Aliases {
  private:
   Logic& logic_;
   Facts& facts_;
-  const Calls& calls_;
+  Calls& calls_;
   ExprSet apart_;  // equations
   ExprSet tried_;
   Exprs distinct_;

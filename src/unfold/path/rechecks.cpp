@@ -77,7 +77,7 @@ bool Rechecks::is_on_path(const Recheck& call) const {
   const Expr& root = root_of(logic_, call);
   for (const Recheck* above = call.caller; above != nullptr; above = above->caller)
     if (is(root_of(logic_, *above), root)) return false;
-  return call.heap->allocated.contains(root) || calls_.is_awake(root);
+  return call.heap->allocated.contains(root) || (calls_.is_awake(root) && !described_.contains(root));
 }
 
 /// Unfolds or matches the calls from `first` on, and those that they make.
@@ -133,6 +133,23 @@ Expr Rechecks::is_outside(const Recheck& call, const Expr& reference) {
   return logic_.any(reasons);
 }
 
+/// The caller reads fields of a waiting root, so the facts must tell that root from the written objects. Its key does that for
+/// less than an unfolding.
+void Rechecks::describe_root(const Subtree& subtree) {
+  Footprints& footprints = frames_()->footprints();
+  bool has_key = false;
+  for (const std::size_t i : subtree.calls) {
+    const Call& call = calls_.all()[i];
+    if (!footprints.has_ordered_keys(call.recursion)) continue;
+    has_key = true;
+    facts_.add(logic_.implies(logic_.both(call.guard, is_valid(logic_, call.recursion, call.results)),
+                              footprints.bounds_of(call, subtree.root, calls_.reader())));
+  }
+  if (has_key || calls_.is_awake(subtree.root)) return;
+  facts_.note(described_, subtree.root);
+  calls_.wake(subtree.root);
+}
+
 // UNFOLD unfold/match                                        ours
 //   from   (F W  C + (λ f a… H v ε))      (λ′ f a′… n v′) is in W, with the same root r
 //   when   λ′ holds, and the lemma of f relates a… in H with a′… in the input
@@ -143,6 +160,7 @@ Expr Rechecks::matched(const Recheck& call) {
   const Subtree* subtree = calls_.subtree_at(root_of(logic_, call));
   Frames* frames = subtree != nullptr ? frames_() : nullptr;
   if (frames == nullptr) return logic_.no;
+  describe_root(*subtree);
   const Frames::Heaps heaps{calls_.reader(), [&](const Field& f, const Expr& holder) { return read(*call.heap, f, holder); },
                             [&](const Expr& reference) { return is_outside(call, reference); }};
   Exprs unchanged;

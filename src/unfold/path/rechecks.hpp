@@ -57,6 +57,7 @@ class Rechecks {
   void settle(std::size_t first);
   void open(Recheck& call);
   [[nodiscard]] bool is_on_path(const Recheck& call) const;
+  void describe_root(const Subtree& subtree);
   Expr matched(const Recheck& call);
   Expr is_outside(const Recheck& call, const Expr& reference);
 
@@ -67,6 +68,7 @@ class Rechecks {
   std::function<Frames*()> frames_;
   std::deque<ChangedHeap> heaps_;
   std::deque<Recheck> rechecks_;
+  ExprSet described_;  // roots that are awake, although the method has not been there
 };
 
 }  // namespace heapsum::unfold
