@@ -17,6 +17,7 @@
 #include <heapsum/programs/project.hpp>
 
 #include "javac.hpp"
+#include "project/layout.hpp"
 #include "sources/neighbours.hpp"
 #include "sources/with_library.hpp"
 
@@ -86,6 +87,50 @@ std::string lookup_path(const Wanted& wanted) {
   return clashes ? folder.string() + ":" + others : others;
 }
 
+/// Returns the class paths to try, in order. A class beside the source hides the JDK's class of its name [jls, 6.4.1]. But a folder
+/// without packages may hold unrelated programs, so the source may also do without the folder.
+std::vector<std::string> lookup_paths(const Wanted& wanted, const std::string& into) {
+  const std::string usual = lookup_path(wanted);
+  const fs::path folder = fs::absolute(wanted.program).parent_path();
+  if (!names_neighbour(wanted, folder)) return {usual};
+  if (!usual.starts_with(folder.string() + ":")) return {usual + ":" + folder.string(), usual};
+  return wanted.class_path.empty() ? std::vector{usual, into} : std::vector{usual};
+}
+
+struct JavacRun {
+  std::string class_path;
+  Result<cage::RunEnd, std::string> end;
+
+  [[nodiscard]] bool is_refused() const { return end && end.value().code != 0; }
+};
+
+/// Returns the first run that javac accepts, or else the first run.
+JavacRun first_accepted(const Wanted& wanted, const std::vector<std::string>& sources,
+                        const std::string& text, const std::string& into) {
+  const std::vector<std::string> paths = lookup_paths(wanted, into);
+  const auto compile = [&](const std::string& path) {
+    Compilation what{wanted.program, sources, path, into};
+    // The folder is not on the class path of the analysis, so a class file in it would be missing there.
+    if (paths.size() > 1 && path == paths.front()) what.options = {"-Xprefer:source"};
+    return JavacRun{path, compile_with_library(wanted, what, text, wanted.class_path)};
+  };
+  JavacRun with_folder = compile(paths.front());
+  if (paths.size() == 1 || !with_folder.is_refused()) return with_folder;
+  // javac may have written some classes before it met the error.
+  for (const std::string& file : files_below(into, ".class")) {
+    std::error_code ignored;
+    fs::remove(file, ignored);
+  }
+  JavacRun alone = compile(paths.back());
+  if (alone.is_refused()) return with_folder;
+  if (alone.end && !wanted.is_ours)
+    fmt::print(
+        stderr,
+        "{}: warning: it does not compile with the sources beside it, so they are left out\n",
+        wanted.program);
+  return alone;
+}
+
 Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& into) {
   auto contracts = contracted(wanted, into);
   if (!contracts) return Failure{contracts.error()};
@@ -94,19 +139,7 @@ Result<Subject, std::string> compiled(const Wanted& wanted, const std::string& i
   if (!text) return Failure{text.error()};
   const std::vector<std::string> sources =
       woven ? woven->files : std::vector{as_javac_reads_it(wanted.program, text.value(), into)};
-  std::string class_path = lookup_path(wanted);
-  const auto compile = [&] {
-    return compile_with_library(wanted, {wanted.program, sources, class_path, into}, text.value(),
-                                wanted.class_path);
-  };
-  auto ran = compile();
-  // A neighbour would hide the class that an import names, so it counts only if javac cannot do without it.
-  if (const fs::path folder = fs::absolute(wanted.program).parent_path();
-      ran && ran.value().code != 0 && !class_path.starts_with(folder.string() + ":") &&
-      names_neighbour(wanted, folder)) {
-    class_path += ":" + folder.string();
-    ran = compile();
-  }
+  const auto [class_path, ran] = first_accepted(wanted, sources, text.value(), into);
   if (!ran) return Failure{ran.error()};
   const cage::RunEnd& end = ran.value();
   if (woven)
