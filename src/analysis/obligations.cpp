@@ -7,15 +7,12 @@
 #include <heapsum/analysis/jdk.hpp>
 
 #include "objects.hpp"
+#include "open_members.hpp"
 
 namespace heapsum::analysis {
 namespace {
 
 using classfile::Opcode;
-
-bool is_open(classfile::AccessFlags member) {
-  return !member.is_private() && !member.is_synthetic();
-}
 
 /// Adds what a caller gets from the method: its result, and what it puts into the caller's objects or passes to them.
 void add_outputs(Code& code, const MethodPlace& m, ObjectTrace& trace) {
@@ -36,7 +33,19 @@ void add_outputs(Code& code, const MethodPlace& m, ObjectTrace& trace) {
   }
 }
 
-/// Returns the methods of the hidden classes of an object that override one which callers can name, or stand behind a bridge.
+void add_open_members(Code& code, const Klass& k, ObjectTrace& trace) {
+  for (const classfile::Field& f : k.file->fields)
+    if (is_open(f.flags)) trace.add_field(f);
+  for (const classfile::Method& m : k.file->methods)
+    if (m.code && is_open(m.flags)) add_outputs(code, {&k, &m}, trace);
+}
+
+}  // namespace
+
+bool is_open(classfile::AccessFlags member) {
+  return !member.is_private() && !member.is_synthetic();
+}
+
 std::vector<MethodPlace> callable_on(Code& code, const Klass& of) {
   Hierarchy& hierarchy = code.hierarchy();
   std::vector<const Klass*> hidden, named;
@@ -59,15 +68,6 @@ std::vector<MethodPlace> callable_on(Code& code, const Klass& of) {
     }
   return all;
 }
-
-void add_open_members(Code& code, const Klass& k, ObjectTrace& trace) {
-  for (const classfile::Field& f : k.file->fields)
-    if (is_open(f.flags)) trace.add_field(f);
-  for (const classfile::Method& m : k.file->methods)
-    if (m.code && is_open(m.flags)) add_outputs(code, {&k, &m}, trace);
-}
-
-}  // namespace
 
 std::vector<HandedOut> handed_out(Code& code) {
   std::vector<HandedOut> all;

@@ -19,6 +19,11 @@ struct HandedOut {
 /// Returns the objects that a caller gets as results, from fields or as arguments of its own code, also inside objects of the JDK.
 std::vector<HandedOut> handed_out(Code& code);
 
+/// Returns the methods that others may run on objects of classes that callers cannot name. Beside those of handed_out(), these
+/// objects are the ones that the code throws, stores in a caller's container, or passes to a method that a caller may implement or
+/// that the table of the JDK does not describe.
+std::set<const classfile::Method*> exposed_methods(CallGraph& code);
+
 /// Returns the methods of classes that callers cannot name, which a class that they can name inherits.
 std::vector<MethodPlace> inherited_from_hidden(Code& code);
 

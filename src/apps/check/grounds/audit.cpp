@@ -87,9 +87,9 @@ class Audit {
       if (subject->has_contracts() || subject->is_symbolic_main()) continue;
       const bool is_for_callers = inherited.contains(m.method) || is_named_by_callers(m);
       const bool may_be_reached =
-          is_behind_object(m)
-              ? handed.contains(m.method) || (!has_states && !ran.contains(m.method))
-              : handed.contains(m.method) && m.method->flags.is_private();
+          is_behind_object(m) ? handed.contains(m.method) ||
+                                    (!has_states && !ran.contains(m.method) && may_leave(m, ran))
+                              : handed.contains(m.method) && m.method->flags.is_private();
       if (is_for_callers || (may_be_reached && !subject->facts().is_confined(*m.method)))
         all.insert(entry_for(m));
     }
@@ -97,6 +97,16 @@ class Audit {
   }
 
  private:
+  /// A lambda exists only if the method that creates it has run.
+  bool may_leave(const MethodPlace& m, const std::set<const classfile::Method*>& ran) {
+    if (m.method->name.starts_with("lambda$"))
+      return std::ranges::any_of(api_.calls().calls(*m.method), [&](const analysis::Point& at) {
+        return ran.contains(at.in.method);
+      });
+    if (!exposed_) exposed_ = exposed_methods(api_.calls());
+    return exposed_->contains(m.method);
+  }
+
   /// The methods that javac adds to an enum or a record have no line of the user's.
   bool is_named_by_callers(const MethodPlace& m) {
     const classfile::Method& method = *m.method;
@@ -151,6 +161,7 @@ class Audit {
   Supply& supply_;
   const programs::Project& project_;
   callers::Api api_;
+  std::optional<std::set<const classfile::Method*>> exposed_{};
 };
 
 }  // namespace
