@@ -13,6 +13,7 @@
 #include <heapsum/callers/api.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
+#include "range_tests.hpp"
 #include "size_values.hpp"
 
 namespace heapsum::check {
@@ -156,8 +157,12 @@ class LineFlow {
     });
   }
 
-  /// A check compares the parameter and throws, or compares it with a size and returns the outcome.
+  /// A check compares the parameter and throws. Or it returns the outcome of a test of both ends, or of a comparison with a size.
   [[nodiscard]] bool passes_to_check(classfile::ClassPath& classes, std::size_t parameter) const {
+    const auto is_access = [&](const Instruction& i) {
+      return is_access_at(i, parameter) || is_modelled_access(i);
+    };
+    if (tests_both_ends(classes, *at_.file, *at_.method, parameter, is_access)) return true;
     return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
       if (!classfile::is_call(i.opcode) || is_active_call(i)) return false;
       const std::vector<ValueOrigin> arguments = flow_.arguments(i);
@@ -203,6 +208,13 @@ class LineFlow {
     if (!classfile::is_call(i.opcode))
       return std::ranges::any_of(operands_of(i, "ArrayIndexOutOfBoundsException"), is_it);
     return is_active_call(i) && std::ranges::any_of(flow_.arguments(i), is_it);
+  }
+
+  /// The model of a method of the JDK need not have a frame of its own.
+  [[nodiscard]] bool is_modelled_access(const Instruction& i) const {
+    return at_.callee.empty() && classfile::is_call(i.opcode) &&
+           std::ranges::count(line_, &i) > 0 &&
+           classfile::is_of_the_runtime(called(*at_.file, i).owner.name);
   }
 
   [[nodiscard]] bool may_be_check(const Instruction& call) const {
