@@ -84,6 +84,10 @@ Use use_of(classfile::Hierarchy& hierarchy, const std::string& owner,
   if (ref.name == "<init>") return use_of_constructor(hierarchy, owner, ref);
   if (owner == "java/lang/System" && ref.name == "arraycopy") return Use::copies_into;
   if (is_in(owner, "java/util/", "Arrays Collections")) return use_of_helper(ref.name);
+  // A caller's subclass may change, so the type is not immutable. The clocks that these methods return are.
+  if (is_in(owner, "java/time/", "Clock InstantSource") &&
+      is_among(ref.name, "fixed system* offset tick* withZone"))
+    return Use::wraps;
   if (owner == "java/util/Comparator" && ref.name == "equals") return Use::looks;
   if (owner == "java/util/Comparator") return ref.name == "compare" ? Use::unknown : Use::wraps;
   if (only_looks(owner, ref))
