@@ -74,7 +74,9 @@ bool Step::on_collection(const MethodRef& ref, const Words& given) {
   const Owned owned = at->second;
   const auto is = [&](std::string_view names) { return is_among(ref.name, names); };
   const auto does = [&](JdkMethod column) { return is_listed(ref.name, column); };
-  if (owned.is_linked && !is("hasNext next remove")) return false;
+  // A callback gets the iterator only from a lambda or a field, and the iterator has escaped then.
+  if (owned.is_linked && !is("hasNext next remove forEachRemaining hasPrevious previous *Index"))
+    return false;
   const bool gives_entries = is(owned.is_of_entries ? "iterator next" : "entrySet");
   const bool adds =
       !owned.is_of_entries && given.size() > 1 &&
@@ -95,7 +97,7 @@ bool Step::on_collection(const MethodRef& ref, const Words& given) {
   if (gives_entries) s_.owned[s_.words.back()] = {owned.by, true};
   if (is("iterator") && !owned.is_of_entries && nest_.is_linked(owned.by))
     s_.owned[s_.words.back()] = {.by = owned.by, .is_linked = true};
-  if (answers_element(ref) && (nest_.without_null(owned.by) & kElements) != 0)
+  if (!owned.is_linked && answers_element(ref) && (nest_.without_null(owned.by) & kElements) != 0)
     s_.values.within(s_.words.back(), kNotNull);
   return true;
 }

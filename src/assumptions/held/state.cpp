@@ -50,7 +50,12 @@ std::vector<Id> State::pop(std::size_t count) {
 
 void State::escape(Id id) {
   for (Open& open : open_) open.is_hidden &= open.object != id;
-  if (const auto one = owned.extract(id)) nest_->may_hold_null(one.mapped().by, kAllParts);
+  if (const auto one = owned.extract(id)) lose(one.mapped());
+}
+
+void State::lose(const Owned& collection) {
+  nest_->may_hold_null(collection.by, kAllParts);
+  for (const classfile::Field* other : collection.or_by) nest_->may_hold_null(other, kAllParts);
 }
 
 State::Open* State::find(Id object, const Group& group) {
@@ -163,9 +168,20 @@ std::map<Id, Owned> State::owned_in_both(const State& other, const Pairs& pairs)
   std::map<Id, Owned> both;
   for (Id i = 0; i < pairs.left.size(); ++i) {
     const Owned a = of(*this, pairs.left[i]), b = of(other, pairs.right[i]);
-    if (a == b && a.by != nullptr) both[i + 1] = a;
-    if (a != b)
-      for (const Owned& lost : {a, b}) nest_->may_hold_null(lost.by, kAllParts);
+    if (a == b) {
+      if (a.by != nullptr) both[i + 1] = a;
+      continue;
+    }
+    // An iterator stays known when it meets another value: the calls that are followed on it store nothing.
+    for (const Owned& one : {a, b}) {
+      if (!one.is_linked || one.by == nullptr) {
+        lose(one);
+        continue;
+      }
+      Owned& either = both.try_emplace(i + 1, one).first->second;
+      either.or_by.insert(one.or_by.begin(), one.or_by.end());
+      if (one.by != either.by) either.or_by.insert(one.by);
+    }
   }
   return both;
 }

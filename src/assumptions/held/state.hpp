@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <map>
+#include <set>
 #include <vector>
 
 #include "nest.hpp"
@@ -24,6 +25,7 @@ struct Owned {
       false;  // not the map itself: its entry set, an iterator of this, or an entry
   /// A new LinkedList, or the iterator of the field's. That is a ListIterator, which can add and set.
   bool is_linked = false;
+  std::set<const classfile::Field*> or_by{};  // it may be the iterator of these fields instead
   bool operator==(const Owned&) const = default;
 };
 
@@ -77,6 +79,8 @@ class State {
 
   Open* find(Id object, const Group& group);
   void publish(Open& open);
+  /// Code that no walk follows may change the collection.
+  void lose(const Owned& collection);
   std::vector<Open> open_in_both(State& other, Pairs& pairs);
   std::map<Id, Owned> owned_in_both(const State& other, const Pairs& pairs);
 
