@@ -196,6 +196,10 @@ class Facts {
   /// One of these elements may be a JDK object that no input can be, and the readers may tell it from a usual collection.
   bool may_notice_inherited(const std::string& of,
                             const std::set<const classfile::Method*>& readers);
+  using Calls = std::set<std::pair<const classfile::Method*, classfile::Pc>>;
+  /// One of the methods may pass an array to `compareTo`, to a comparator, or to a JDK method that calls these. `passing` has
+  /// their calls that take an array for an Object.
+  bool may_order_array(const std::set<const classfile::Method*>& methods, const Calls& passing);
   /// Returns the lambdas that may outlive the call that creates them.
   std::vector<Lambda> lasting_lambdas();
   std::vector<HiddenEntry> hidden_entries();

@@ -94,7 +94,7 @@ bool call_instruction(Body& b, const Instruction& i) {
   note_default_charset(b, ref);
   const std::optional<Value> message = make_message(b, i, ref);
   if (replace_call(b, i, ref)) return true;
-  note_arrays_as_elements(b, ref);
+  note_arrays_as_elements(b, i, ref);
   of_class ? b.refs.start(ref) : assume_comparable(b, ref);
   std::vector<Value> values = pop_arguments(b, ref.type->parameters);
   if (classfile::is_of_the_runtime(ref.owner.name))

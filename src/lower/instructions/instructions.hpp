@@ -102,7 +102,7 @@ void note_stores(Body& b, const Instruction& i, const MethodRef& ref);
 void note_default_charset(Body& b, const MethodRef& ref);
 void note_default_locale(Body& b, const MethodRef& ref);
 std::optional<Value> make_message(Body& b, const Instruction& i, const MethodRef& ref);
-void note_arrays_as_elements(Body& b, const MethodRef& ref);
+void note_arrays_as_elements(Body& b, const Instruction& i, const MethodRef& ref);
 void assume_comparable(Body& b, const MethodRef& ref);
 void dispatch(Body& b, const MethodRef& ref);
 

@@ -50,7 +50,7 @@ std::optional<Value> make_message(Body& b, const Instruction& i, const MethodRef
   return b.stack.in_variable(b.expr.invoked(by, object(std::string(kString)), {given}));
 }
 
-void note_arrays_as_elements(Body& b, const MethodRef& ref) {
+void note_arrays_as_elements(Body& b, const Instruction& i, const MethodRef& ref) {
   const std::string_view owner = ref.owner.name;
   const bool may_compare = !classfile::is_of_the_runtime(owner) ||
                            owner == "java/lang/Comparable" ||
@@ -59,8 +59,9 @@ void note_arrays_as_elements(Body& b, const MethodRef& ref) {
   for (std::size_t n = 0; may_compare && n < parameters.size(); ++n)
     if (parameters[n].class_name == kObject && !parameters[n].is_array() &&
         b.stack.below_top(parameters.size() - 1 - n).type.of.starts_with('['))
-      b.symbols.note("array as element",
-                     [](World& w, const MethodPlace& in) { w.elements.note_array(in); });
+      b.symbols.note(
+          fmt::format("array as element {}", i.pc),
+          [pc = i.pc](World& w, const MethodPlace& in) { w.elements.note_array(in, pc); });
 }
 
 /// a.compareTo(b), where the types of the source promise that b fits.

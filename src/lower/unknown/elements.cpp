@@ -72,6 +72,9 @@ void LawfulElements::note(const MethodPlace& place) {
   const std::string_view name = place.method->name;
   compares_ |= name == "compareTo" || name == "compare" || name == "equals" || name == "hashCode";
   orders_ |= name.starts_with("compare") && models::is_lawful(place.owner->name);
+  if (is_on_ && place.method->code && !place.owner->is_made() &&
+      !place.owner->name.starts_with("heapsum/") && is_checked_code(place.owner->name))
+    checked_.insert(place.method);
 }
 
 bool LawfulElements::is_checked_code(const std::string& name) const {
@@ -105,7 +108,7 @@ void LawfulElements::admit_stored(const assumptions::FieldName& field) {
   const classfile::FieldType& type = field.field->type;
   const auto admit = [&](const assumptions::InputTypes& types) {
     for (const std::string& name : types.stored) {
-      passes_arrays_ |= type.class_name == kObject && !type.is_array() && name.starts_with('[');
+      stores_arrays_ |= type.class_name == kObject && !type.is_array() && name.starts_with('[');
       if (type.class_name == kObject ||
           !(name.starts_with('[') || classfile::is_of_the_runtime(name)))
         admitted_.insert(name);
@@ -123,7 +126,8 @@ void LawfulElements::settle() {
     if (is_generic_ && !classfile::is_of_the_runtime(name) && !classes_.klass(name).is_made())
       admit_declared(classes_.klass(name));
   // A lawful order excludes each path on which it gets an array, since an input array is not an element.
-  if (orders_ && passes_arrays_)
+  if (orders_ && (stores_arrays_ ||
+                  (!passing_arrays_.empty() && facts_.may_order_array(checked_, passing_arrays_))))
     remarks_.doubts.emplace("the code may compare an array as an element of --elements lawful");
   if (!is_generic_) return;
   admitted_.erase(std::string(kObject));

@@ -26,7 +26,9 @@ class LawfulElements : Part {
   /// The method casts a value of the type `of` to another type, or tests it with `instanceof`.
   void note_test(const MethodPlace& in, const std::string& of, const std::string& type);
   /// The method passes an array where the callee may take it for an element.
-  void note_array(const MethodPlace& in) { passes_arrays_ |= is_checked_code(in.owner->name); }
+  void note_array(const MethodPlace& in, classfile::Pc pc) {
+    if (is_checked_code(in.owner->name)) passing_arrays_.emplace(in.method, pc);
+  }
   /// Returns whether the option is off, and would simplify calls that the program makes.
   [[nodiscard]] bool would_help() const { return !is_on_ && is_generic_ && compares_; }
   /// Restricts the classes of inputs, once nothing more is reached.
@@ -43,7 +45,9 @@ class LawfulElements : Part {
   Stubs& stubs_;
   Implementations& implementations_;
   bool is_on_ = false, is_generic_ = false, compares_ = false, are_alone_ = false;
-  bool orders_ = false, passes_arrays_ = false;
+  bool orders_ = false, stores_arrays_ = false;
+  assumptions::Facts::Calls passing_arrays_{};
+  std::set<const classfile::Method*> checked_{};
   const classfile::Method* entry_ = nullptr;
   std::set<std::string> named_{};
   std::set<std::string> nests_{};  // the outermost classes of the entry's class and its supertypes
