@@ -198,7 +198,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
     return Failure{without_object(named)};
   for (const std::string& name : start.beside) world.classes.may_be_input(name);
   world.entry.enter(world.program, entry.value(), of);
-  world.inputs.enter(entry.value());
+  world.inputs.enter(entry.value(), of);
   if (start.makes_stubs && !wish.compares_versions) world.entry.follow_streams();
   if (start.makes_stubs)
     world.remarks.doubts.merge(world.assumed.open_obligations(*entry.value().method));

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "input_classes.hpp"
 
+#include <algorithm>
+#include <utility>
+
 #include <fmt/format.h>
 
 #include <heapsum/lower/doubts.hpp>
@@ -36,6 +39,28 @@ bool InputClasses::admit(const std::set<std::string>& names) {
   remarks_.doubts.insert(
       "the input may hold objects of more classes than --max-work allows, and some were left out");
   return false;
+}
+
+std::set<std::string> InputClasses::candidates() {
+  std::set<std::string> all = classes_.candidates();
+  const auto is_own = [](const std::string& name) { return !classfile::is_of_the_runtime(name); };
+  if (!limit_ || std::cmp_less_equal(std::ranges::count_if(all, is_own), limit_->first.classes))
+    return all;
+  // The JDK's fields of type Object hold elements, whose types are asked for one by one.
+  std::set<std::string> types = fields_.types();
+  types.erase(std::string(kObject));
+  types.insert(fields_.own_types().begin(), fields_.own_types().end());
+  types.insert(parts_.stubs.asked_types().begin(), parts_.stubs.asked_types().end());
+  types.insert(receiver_);
+  if (types.contains(std::string(kObject))) return all;
+  std::set<std::string> given;
+  for (const std::string& type : types) {
+    const std::set<std::string>& subtypes = classes_.own_subtypes(type);
+    given.insert(subtypes.begin(), subtypes.end());
+  }
+  std::erase_if(all,
+                [&](const std::string& name) { return is_own(name) && !given.contains(name); });
+  return all;
 }
 
 void InputClasses::add(const assumptions::InputTypes& types) {
@@ -77,7 +102,8 @@ void InputClasses::add_captured() {
     }
 }
 
-void InputClasses::enter(const MethodPlace& entry) {
+void InputClasses::enter(const MethodPlace& entry, const std::string& of) {
+  receiver_ = of;
   if (!has_input_ || is_about_runtime_) return;
   entry_ = entry.method;
   of_entry_ = facts_.inputs_of(entry.owner->name, *entry.method);

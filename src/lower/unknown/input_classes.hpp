@@ -34,7 +34,11 @@ class InputClasses : Part {
   [[nodiscard]] bool has_ended_lowering() const { return has_ended_lowering_; }
   /// Returns whether the input may have all these classes too. If it may not, there is a doubt.
   bool admit(const std::set<std::string>& names);
-  void enter(const MethodPlace& entry);
+  /// Returns the candidates that the input has to be asked about. A program with more of them than the limit allows has only
+  /// those that a symbolic reference may be, so that the others do not use up the limit.
+  std::set<std::string> candidates();
+  /// The program starts in this method, on an object of the class `of`.
+  void enter(const MethodPlace& entry, const std::string& of);
   /// Adds the classes of all that these methods read.
   void settle(const std::set<const classfile::Method*>& lowered);
   /// Once nothing more is reached: adds a doubt for each field and class in which these methods may notice an unmodelled object.
@@ -58,6 +62,7 @@ class InputClasses : Part {
   std::set<std::string> admitted_{};  // own classes that only an input has brought in
   std::uint64_t admitted_instructions_ = 0;
   const classfile::Method* entry_ = nullptr;
+  std::string receiver_{};
   assumptions::InputClasses of_entry_{};
   std::set<std::string> declared_{}, clients_{};
   std::set<const assumptions::InputClasses*> added_{};

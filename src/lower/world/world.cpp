@@ -33,7 +33,7 @@ World::World(classfile::ClassPath& path, assumptions::Facts& facts_of_code, bool
 /// Classes that may be below what is reached.
 void World::reach_candidates() {
   const std::set<std::string> of_unknowns = stubs.types_without_stub();
-  for (const std::string& name : std::set<std::string>(classes.candidates())) {
+  for (const std::string& name : inputs.candidates()) {
     if (classes.has(name)) continue;
     const Klass& k = hierarchy.find(name);
     const bool is_of_runtime = classfile::is_of_the_runtime(name);
