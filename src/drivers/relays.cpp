@@ -22,6 +22,28 @@ struct RelayedUse {
   std::string parameters{};  // their descriptors, with the type arguments in place of variables
 };
 
+/// Returns the type that has the method `comparator`, if a collection of the given type may keep a comparator.
+std::string ordered_type(const ValueType& type) {
+  if (type.dimensions > 0) return {};
+  const auto is = [&](std::string_view names) {
+    return analysis::is_in(type.name, "java/util/", names);
+  };
+  if (is("TreeSet NavigableSet SortedSet Set")) return "java/util/SortedSet";
+  if (is("TreeMap NavigableMap SortedMap Map")) return "java/util/SortedMap";
+  return is("PriorityQueue Queue") ? "java/util/PriorityQueue" : "";
+}
+
+/// A collection gives its comparator any two elements or keys, and hands it out. The relay fails if the collection has none.
+void add_comparator(classfile::Assembler& to, const std::string& ordered) {
+  using classfile::Opcode;
+  const classfile::MemberName name{ordered, "comparator", "()Ljava/util/Comparator;"};
+  to.op(Opcode::checkcast, to.pool().class_of(ordered));
+  if (ordered.ends_with("Queue"))
+    to.op(Opcode::invokevirtual, to.pool().method(name));
+  else
+    to.op(Opcode::invokeinterface, to.pool().interface_method(name));
+}
+
 /// All other methods of a function call its abstract one, and `toArray` runs each stage of a stream on each element.
 std::optional<RelayedUse> relayed_use(Api& api, const ValueType& type) {
   const bool is_stream =
@@ -78,12 +100,17 @@ std::string add_producer(classfile::Assembler& to, const Producer& p) {
 
 std::optional<std::string> relay_class(Api& api, const Producer& producer,
                                        const std::string& name) {
-  const auto use = relayed_use(api, producer.method != nullptr
-                                        ? result_type(*producer.owner, *producer.method, {})
-                                        : field_type(*producer.owner, *producer.field));
+  const ValueType type = producer.method != nullptr
+                             ? result_type(*producer.owner, *producer.method, {})
+                             : field_type(*producer.owner, *producer.field);
+  const std::string ordered = ordered_type(type);
+  const auto use = relayed_use(api, ordered.empty() ? type
+                                                    : ValueType{.name = "java/util/Comparator",
+                                                                .arguments = {type.argument(0)}});
   if (!use) return {};
   classfile::Assembler to(name, classfile::flag::kFinal);
   const std::string first = add_producer(to, producer);
+  if (!ordered.empty()) add_comparator(to, ordered);
   const std::string before = fmt::format("({})V", first),
                     rest = fmt::format("({})V", use->parameters);
   to.load_all(classfile::parse_method_descriptor(rest).value(),

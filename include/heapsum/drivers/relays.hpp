@@ -11,7 +11,7 @@
 namespace heapsum::drivers {
 
 /// Returns the bytes of a class whose only method is the relay. There is none unless the producer yields a comparator, a function
-/// of java.util.function or a stream.
+/// of java.util.function, a stream, or a collection that may keep a comparator.
 std::optional<std::string> relay_class(Api& api, const Producer& producer, const std::string& name);
 
 }  // namespace heapsum::drivers
