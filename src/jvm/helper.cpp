@@ -27,8 +27,9 @@ namespace {
 
 // The helper takes about 5 seconds to compile. A busy machine stretches that, so no clock limits it.
 constexpr std::size_t kProcessorSecondsOfJavac = 120;
-// Another process that compiles it may have been suspended.
-constexpr std::chrono::minutes kForOtherProcess{10};
+// The javac of another process may hang while that process runs.
+constexpr std::chrono::minutes kForOtherProcess{2};
+constexpr std::chrono::milliseconds kLookForPatience{20};
 
 constexpr std::string_view kReplay =
 #include <embedded/jvm/helper/Replay.java.inc>
@@ -201,9 +202,11 @@ std::string_view order_source() { return kOrder; }
 
 Result<Helper, std::string> helper_for(const std::string& home, const cage::Patience& patience) {
   // The first of several JVMs compiles for all, also without a cache. The JDK may be updated under --watch.
-  static std::mutex one_at_a_time;
+  static std::timed_mutex one_at_a_time;
   static std::map<std::string, Helper> by_jdk;
-  const std::lock_guard lock(one_at_a_time);
+  std::unique_lock lock(one_at_a_time, std::defer_lock);
+  while (!lock.try_lock_for(kLookForPatience))
+    if (patience.is_expired()) return Failure{std::string("java does not start: it was cancelled")};
   const std::string jdk = home + jdk_key(home, "helper");
   if (const auto known = by_jdk.find(jdk); known != by_jdk.end()) return known->second;
   auto helper = loaded_or_built(home, patience);

@@ -85,6 +85,49 @@ bool begins_with_key(const std::string& name) {
   return std::min(name.find_first_not_of("0123456789abcdef"), name.size()) == Digest::kDigits;
 }
 
+/// Touches a file several times a second, which a suspended process does not.
+class Heartbeat {
+ public:
+  explicit Heartbeat(fs::path file)
+      : file_(std::move(file)), thread_([this](const std::stop_token& stop) { beat(stop); }) {}
+  Heartbeat(const Heartbeat&) = delete;
+  Heartbeat& operator=(const Heartbeat&) = delete;
+  ~Heartbeat() {
+    thread_.request_stop();
+    thread_.join();
+    unlink(file_.c_str());
+  }
+
+ private:
+  void beat(const std::stop_token& stop) const {
+    constexpr std::chrono::milliseconds kPause{50};
+    close(::open(file_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR));
+    for (; !stop.stop_requested(); std::this_thread::sleep_for(kPause))
+      utimensat(AT_FDCWD, file_.c_str(), nullptr, 0);
+  }
+
+  fs::path file_;
+  std::jthread thread_;
+};
+
+/// Returns false if the patience is over, or the holder of the lock has stopped touching its file.
+bool acquire(int folder, const fs::path& heartbeat, const Budget& patience) {
+  constexpr std::chrono::milliseconds kPause{20};
+  constexpr std::chrono::seconds kLongestSilence{3};
+  fs::file_time_type last_beat;
+  Budget until_silent = patience.within(kLongestSilence);
+  while (flock(folder, LOCK_EX | LOCK_NB) != 0) {
+    if (errno != EWOULDBLOCK) return false;
+    std::error_code missing;
+    if (const auto beat = fs::last_write_time(heartbeat, missing);
+        !missing && beat != std::exchange(last_beat, beat))
+      until_silent = patience.within(kLongestSilence);
+    if (until_silent.is_expired()) return false;
+    std::this_thread::sleep_for(kPause);
+  }
+  return true;
+}
+
 }  // namespace
 
 std::optional<Cache> Cache::open() {
@@ -137,15 +180,14 @@ void Cache::store(const std::string& key, const Bundle& files) const {
 }
 
 void Cache::exclusively(const std::function<void()>& work, const Budget& patience) const {
-  constexpr std::chrono::milliseconds kPause{20};
   const std::unique_ptr<DIR, void (*)(DIR*)> folder(opendir(folder_.c_str()), [](DIR* open) {
     // A child process may still have the descriptor.
     flock(dirfd(open), LOCK_UN);
     closedir(open);
   });
-  while (folder && flock(dirfd(folder.get()), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK &&
-         !patience.is_expired())
-    std::this_thread::sleep_for(kPause);
+  const fs::path file = folder_ / "heartbeat";
+  std::optional<Heartbeat> heartbeat;
+  if (folder && acquire(dirfd(folder.get()), file, patience)) heartbeat.emplace(file);
   work();
 }
 

@@ -31,7 +31,8 @@ class Cache {
   [[nodiscard]] bool has(const std::string& key) const;
   /// Adds an entry, and removes the least recently used ones beyond kMostBytes.
   void store(const std::string& key, const Bundle& files) const;
-  /// Runs the work while no other process runs such work on this folder. After the patience it no longer waits for them.
+  /// Runs the work while no other process runs such work on this folder. It stops waiting for such a process when that is
+  /// suspended, or when the patience is over.
   void exclusively(const std::function<void()>& work, const Budget& patience) const;
 
  private:
