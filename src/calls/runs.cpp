@@ -112,7 +112,7 @@ Runs Pool::stable_runs(const std::vector<Sequence>& all, const cage::Patience& p
   Runs runs = run(all, patience);
   std::vector<std::size_t> order(all.size());
   std::iota(order.rbegin(), order.rend(), 0);
-  std::vector<std::set<std::int64_t>> iterated(all.size());
+  std::vector<jvm::IteratedTables> iterated(all.size());
   std::mt19937 random(static_cast<std::uint32_t>(all.size()));
   for (int pass = 0; pass < kFurtherRuns; ++pass) {
     // A class initializer may keep the order that it has seen.
@@ -125,7 +125,7 @@ Runs Pool::stable_runs(const std::vector<Sequence>& all, const cage::Patience& p
       // When the time is short, two runs have to do.
       if (pass > 0 && !again && patience.extended(-std::chrono::seconds(1)).is_expired())
         return in_all_orders(all, std::move(runs), iterated, patience);
-      if (again) iterated[n].merge(jvm::iterated_sizes(again->goals));
+      if (again) iterated[n].add(again->goals);
       run = in_common(*std::move(run), again);
     }
     for (std::size_t n = 1; n < order.size(); ++n) std::swap(order[n], order[random() % (n + 1)]);
@@ -134,14 +134,15 @@ Runs Pool::stable_runs(const std::vector<Sequence>& all, const cage::Patience& p
 }
 
 Runs Pool::in_all_orders(const std::vector<Sequence>& all, Runs runs,
-                         const std::vector<std::set<std::int64_t>>& iterated,
+                         const std::vector<jvm::IteratedTables>& iterated,
                          const cage::Patience& patience) {
   std::map<std::int64_t, std::vector<std::size_t>> by_order;
   for (std::size_t n = 0; n < all.size(); ++n) {
-    if (iterated[n].empty() || !runs[n]) continue;
-    const std::vector<std::int64_t> orders = jvm::all_orders(iterated[n]);
-    if (orders.empty()) runs[n].reset();
-    for (const std::int64_t order : orders) by_order[order].push_back(n);
+    const auto orders = runs[n] ? jvm::orders_of(iterated[n]) : std::nullopt;
+    if (!orders)
+      runs[n].reset();
+    else
+      for (const std::int64_t order : *orders) by_order[order].push_back(n);
   }
   for (const auto& [order, numbers] : by_order) {
     other_.reset(place_.class_path, class_);

@@ -16,6 +16,7 @@
 #include <heapsum/drivers/drivers.hpp>
 #include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
+#include <heapsum/jvm/orders.hpp>
 #include <heapsum/programs/project.hpp>
 #include <heapsum/task/task.hpp>
 
@@ -103,7 +104,7 @@ class Pool {
   /// A sample of the orders of Set.of and Map.of would miss a rare one. So a run that has iterated over such sets, of these sizes,
   /// keeps only what all their orders have in common.
   Runs in_all_orders(const std::vector<Sequence>& all, Runs runs,
-                     const std::vector<std::set<std::int64_t>>& iterated,
+                     const std::vector<jvm::IteratedTables>& iterated,
                      const cage::Patience& patience);
 
   struct Method {

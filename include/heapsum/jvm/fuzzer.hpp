@@ -37,7 +37,7 @@ struct FailedRun {
 /// A run of a test's driver. Its goals are the reasons to keep it: each method and branch that the tested calls take in the
 /// measured class, the same after "returns" if nothing is thrown and after "called" if it is the tested method's own,
 /// "tells METHOD" for a result that is not a default, and "throws EXCEPTION LINE". In varied surroundings, "iterates N" says
-/// that the run has iterated over a Set.of or Map.of with N elements.
+/// that the run has iterated over a Set.of or Map.of with N elements, and "initially iterates N" that a class initializer has.
 struct TestRun {
   std::string exception{};  // "p.C"; empty: it returns
   Draws draws{};

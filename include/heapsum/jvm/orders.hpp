@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -14,10 +15,17 @@ namespace heapsum::jvm {
 /// No element has the same position in all of the first so many orders.
 inline constexpr int kOrders = 4;
 
-/// Returns the sizes of the sets and maps that a run with these goals (fuzzer.hpp) has iterated in such an order.
-std::set<std::int64_t> iterated_sizes(const std::set<std::string>& goals);
-/// Returns one order for each way in which a JVM can iterate over sets and maps of these sizes; none if they are too many.
-std::vector<std::int64_t> all_orders(const std::set<std::int64_t>& sizes);
+/// The sizes of the sets and maps that runs have iterated in such an order.
+struct IteratedTables {
+  std::set<std::int64_t> by_calls{}, by_initializers{};
+
+  /// Adds those of a run with these goals (fuzzer.hpp).
+  void add(const std::set<std::string>& goals);
+};
+
+/// Returns one order for each way in which a JVM can iterate over the tables, or nothing if calls iterate over too many elements.
+/// An initializer concerns every test of its class, so its tables get evenly spread orders if they have too many.
+std::optional<std::vector<std::int64_t>> orders_of(const IteratedTables& tables);
 
 /// The main method of this class takes the number of an order, another main class, and the arguments of that.
 inline constexpr std::string_view kOrderClass = "HeapsumOrder";

@@ -3,6 +3,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -52,12 +53,18 @@ final class DrawnOrders implements InvocationHandler {
     return Proxy.newProxyInstance(null, new Class<?>[] {type}, new DrawnOrders(real, size));
   }
 
+  private void noteIteration() {
+    if (OF_REQUEST.contains("iterates " + size)) return;
+    boolean initializes = Arrays.stream(new Throwable().getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("<clinit>"));
+    String goal = (initializes ? "initially iterates " : "iterates ") + size;
+    OF_REQUEST.add(goal);
+    if (initializes) OF_INITIALIZERS.add(goal);
+  }
+
   @Override
   public Object invoke(Object self, Method method, Object[] arguments) throws Throwable {
     boolean isView = VIEWS.contains(method.getName());
-    if (!isView && !LOOKUPS.contains(method.getName()) && OF_REQUEST.add("iterates " + size))
-      for (StackTraceElement frame : new Throwable().getStackTrace())
-        if (frame.getMethodName().equals("<clinit>")) OF_INITIALIZERS.add("iterates " + size);
+    if (!isView && !LOOKUPS.contains(method.getName())) noteIteration();
     try {
       Object result = method.invoke(real, arguments);
       return isView ? standIn(result, size) : result;

@@ -15,6 +15,8 @@ import java.util.SplittableRandom;
  * Probing passes the result of each such call through a method of Varied.
  */
 final class Surroundings {
+  /** Begins the name of a method that Probing adds for a method reference to such a call. */
+  static final String BRIDGE = "heapsum$varied$";
   private static final boolean ARE_VARIED = Boolean.getBoolean("heapsum.varied");
   private static final long STEP = ((400L * 24 + 5) * 60 + 7) * 60_000;  // changes every field of a date
   private static final long[] PAUSES = {1_001, 61_003};  // between two readings of a clock, in milliseconds
@@ -72,6 +74,19 @@ final class Surroundings {
       case "ThreadLocalRandom.nextInt" -> descriptor.equals("(I)I") ? Reading.INDEX : Reading.NONE;
       default -> Reading.NONE;
     };
+  }
+
+  /** A serializable function keeps its method, which it names when it is read back. */
+  static boolean createsFunction(String linkerOwner, String linker) {
+    return linkerOwner.equals("java/lang/invoke/LambdaMetafactory") && linker.equals("metafactory");
+  }
+
+  /** Returns the descriptor of a static method that makes the call. A captured receiver has exactly the type that its call site gives it. */
+  static String bridgeType(String owner, String name, String descriptor, boolean hasReceiver, String callSite) {
+    if (name.equals("<init>")) return descriptor.substring(0, descriptor.length() - 1) + "L" + owner + ";";
+    if (!hasReceiver) return descriptor;
+    String captured = callSite.substring(1, callSite.indexOf(')'));
+    return "(" + (captured.isEmpty() ? "L" + owner + ";" : captured) + descriptor.substring(1);
   }
 
   /** The constructor takes its value from the clock or from chance. */
