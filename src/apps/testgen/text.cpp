@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 #include <fmt/ostream.h>
+#include <fmt/ranges.h>
 
 #include <heapsum/report/describe.hpp>
 
@@ -85,8 +86,6 @@ void write_method(const programs::Target& target, const MethodTests& m, Cover co
     fmt::print(out, "; {} of {} taken", covered.size(),
                counted(m.feasible.size(), "feasible branch"));
   fmt::print(out, "\n");
-  for (const std::string& reason : m.reasons) fmt::print(out, "  - {}\n", reason);
-  for (const std::string& path : m.unconfirmed) fmt::print(out, "  - {}\n", path);
 }
 
 /// Counts the interpreted sequences, and their branches, among the tests of the methods.
@@ -143,7 +142,7 @@ class MeasuredText {
       }
   }
 
-  void write_methods(std::ostream& out) const {
+  void write_methods(Summary& summary, std::ostream& out) const {
     for (const programs::Entry& entry : calls_.entries) {
       Tally tally;
       for (const CallTest& t : calls_.tests)
@@ -159,8 +158,7 @@ class MeasuredText {
         fmt::print(out, "; {} of {} taken", taken(all, met_), counted(all.size(), "branch"));
       fmt::print(out, "\n");
       if (paths == nullptr || (taken(all, met_) == all.size() && tally.tests > 0)) continue;
-      for (const auto* lines : {&paths->reasons, &paths->unconfirmed})
-        for (const std::string& line : *lines) fmt::print(out, "  - {}\n", line);
+      summary.write_reasons(*paths, out);
     }
   }
 
@@ -227,16 +225,37 @@ class MeasuredText {
 
 }  // namespace
 
-void write_text(const programs::Targets& targets, const std::vector<MethodTests>& methods,
-                const WrittenTests& written, const Settings& settings, std::ostream& out,
-                const CallTests* calls) {
+void Summary::write_reasons(const MethodTests& method, std::ostream& out) {
+  std::map<std::string, std::size_t> repeated;  // by entry
+  std::set<std::string> seen;
+  for (const auto* lines : {&method.reasons, &method.unconfirmed})
+    for (const std::string& line : *lines) {
+      if (!seen.insert(line).second) continue;
+      if (const auto [first, is_new] = first_entries_.try_emplace(line, method.entry); is_new)
+        fmt::print(out, "  - {}\n", line);
+      else
+        ++repeated[first->second];
+    }
+  std::vector<std::string> others;
+  others.reserve(repeated.size());
+  for (const auto& [entry, count] : repeated)
+    others.push_back(fmt::format("{} of {}", counted(count, "reason"), entry));
+  if (!others.empty()) fmt::print(out, "  - as above: {}\n", fmt::join(others, ", "));
+}
+
+void Summary::write(const programs::Targets& targets, const std::vector<MethodTests>& methods,
+                    const WrittenTests& written, const Settings& settings, std::ostream& out,
+                    const CallTests* calls) {
   if (calls != nullptr && !calls->is_measured)
-    return write_text(targets, with_interpreted(targets, methods, *calls), written, settings, out);
+    return write(targets, with_interpreted(targets, methods, *calls), written, settings, out,
+                 nullptr);
   if (calls != nullptr)
-    MeasuredText(targets, methods, *calls).write_methods(out);
+    MeasuredText(targets, methods, *calls).write_methods(*this, out);
   else
-    for (std::size_t m = 0; m < methods.size(); ++m)
+    for (std::size_t m = 0; m < methods.size(); ++m) {
       write_method(targets.methods[m], methods[m], settings.cover, out);
+      write_reasons(methods[m], out);
+    }
   for (const programs::LeftOut& m : targets.left_out)
     fmt::print(out, "{}: no test\n  - {}\n", m.entry, m.why);
   fmt::print(out, "\n");

@@ -46,11 +46,35 @@ void hand_over_files(const std::vector<GeneratedFile>& files) {
   hand_over(cluster::encoded(files));
 }
 
-int tests_of_class(const programs::TargetList& list, programs::Targets all,
-                   const options::Testgen& options, const std::string& label) {
+/// The methods of a class that get tests of paths.
+struct LoweredClass {
+  programs::TargetList list;
+  programs::Targets targets;
+  std::string error{};  // why the other methods cannot be lowered; empty: there are none
+};
+
+Result<LoweredClass, std::string> lowered_class(const programs::TargetList& list,
+                                                const options::Testgen& options) {
+  const double seconds = list.java ? options.how.how.budget.timeout_seconds / 2 : 0;
+  const auto targets_of = [&](const programs::TargetList& methods) {
+    return programs::all_targets(methods, options.what, seconds, lower::kFirstInstructions);
+  };
+  auto all = targets_of(list);
+  if (all) return LoweredClass{list, std::move(all).value()};
+  auto part = testgen::lowerable_part(list, options.how, seconds);
+  if (!part) return Failure{all.error()};
+  auto some = targets_of(*part);
+  if (!some) return Failure{all.error()};
+  return LoweredClass{*std::move(part), std::move(some).value(), all.error()};
+}
+
+/// Fails with the error of lowering if that leaves the class without tests. Otherwise it returns the exit code.
+Result<int, std::string> tests_of_class(LoweredClass lowered, const options::Testgen& options,
+                                        const std::string& label, testgen::Summary& summary) {
+  auto& [list, all, error] = lowered;
   if (options.how.oracle == testgen::Oracle::contract && !all.java->has_contracts())
     return without_contracts(all.file);
-  if (all.methods.empty())
+  if (all.methods.empty() && error.empty())
     return complain(fmt::format("heapsum: error: {}\n", all.left_out[0].why), kBadInput);
   for (const programs::Target& target : all.methods)
     if (const auto bounds = task::bounds_of(options.how.how, target.program); !bounds)
@@ -64,18 +88,22 @@ int tests_of_class(const programs::TargetList& list, programs::Targets all,
     how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
   if (is_supervised()) how.on_interim = hand_over_files;
   const auto calls = testgen::tests_by_calls(list, all, how);
+  if (!error.empty() && !testgen::has_tests(calls.get())) return Failure{error};
   std::vector<testgen::MethodTests> methods = testgen::tests_on_demand(list, all, how, calls.get());
   if (interrupting_signal() != 0) how.running = testgen::Running::no;
   const auto written = testgen::written(all, methods, how, calls.get());
   withdraw_findings();
   progress.erase();
   if (!written) return complain(written.error(), kUsage);
+  if (!error.empty())
+    fmt::print(stderr, "heapsum: warning: some methods of {} get only tests by calls: {}\n",
+               classfile::java_name(list.java->name()), error.substr(0, error.find('\n')));
   Output out("");
-  if (!options.quiet)
-    testgen::write_text(all, methods, written.value(), how, out.stream(), calls.get());
+  if (!options.quiet) summary.write(all, methods, written.value(), how, out.stream(), calls.get());
   for (const std::string& cut : jvm::take_cuts())
     if (!options.quiet) out.stream() << "note: " << cut << '\n';
-  return out.finish() ? exit_code(written.value()) : kUsage;
+  if (!out.finish()) return kUsage;
+  return std::max(exit_code(written.value()), error.empty() ? kDone : kInconclusive);
 }
 
 /// Passes the exit code on.
@@ -124,6 +152,7 @@ int tests_of_project(const programs::Wanted& what, const options::Testgen& optio
                : complain(fmt::format("{}: error: there is no method to start in\n", what.program),
                           kBadInput);
   int code = kDone;
+  testgen::Summary summary;
   const auto without_tests = [&](const std::string& name, const std::string& why) {
     fmt::print(stderr, "heapsum: warning: no tests of {}: {}\n", name,
                why.substr(0, why.find('\n')));
@@ -137,17 +166,20 @@ int tests_of_project(const programs::Wanted& what, const options::Testgen& optio
       continue;
     }
     const options::Testgen share = share_of(options, end, classes.size() - n, classes.size());
-    auto all = programs::all_targets(classes[n], what, share.how.how.budget.timeout_seconds / 2,
-                                     lower::kFirstInstructions);
+    auto all = lowered_class(classes[n], share);
     if (!all) {
       without_tests(name, all.error());
       continue;
     }
     if (!options.quiet) fmt::print("{}class {}\n", n == 0 ? "" : "\n", name);
     std::fflush(stdout);
-    const int one = tests_of_class(classes[n], std::move(all).value(), share, name + ": ");
-    if (one == kUsage) return one;
-    code = std::max(code, one);
+    const auto one = tests_of_class(std::move(all).value(), share, name + ": ", summary);
+    if (!one) {
+      without_tests(name, one.error());
+      continue;
+    }
+    if (one.value() == kUsage) return kUsage;
+    code = std::max(code, one.value());
   }
   return interrupting_signal() != 0 ? kSignal + interrupting_signal() : code;
 }
@@ -192,12 +224,13 @@ int run_testgen(const options::Testgen& given) {
   const double seconds = options.how.how.budget.timeout_seconds;
   const auto list = programs::list_targets(what, options.of_class, seconds);
   if (!list) return complain(list.error(), kBadInput);
-  auto targets = programs::all_targets(list.value(), what, list.value().java ? seconds / 2 : 0,
-                                       lower::kFirstInstructions);
-  if (!targets) return complain(targets.error(), kBadInput);
-  const int code = tests_of_class(list.value(), std::move(targets).value(), options, "");
+  auto lowered = lowered_class(list.value(), options);
+  if (!lowered) return complain(lowered.error(), kBadInput);
+  testgen::Summary summary;
+  const auto code = tests_of_class(std::move(lowered).value(), options, "", summary);
   budget.end_watch();
-  return list.value().java ? with_junit_hint(code, options) : code;
+  if (!code) return complain(code.error(), kBadInput);
+  return list.value().java ? with_junit_hint(code.value(), options) : code.value();
 }
 
 }  // namespace heapsum::cli

@@ -4,13 +4,15 @@
 //
 //   const testgen::Findings made = testgen::explored(targets, settings);
 //   const auto written = testgen::written(targets, made, settings);   // files
-//   testgen::write_text(targets, made, written.value(), settings, std::cout);
+//   testgen::Summary().write(targets, made, written.value(), settings, std::cout, nullptr);
 //
 // Read next: src/apps/testgen/method.cpp (choice), java/junit.cpp and javalite.cpp (writing).
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
+#include <optional>
 #include <ostream>
 #include <string>
 #include <utility>
@@ -77,6 +79,14 @@ std::shared_ptr<CallTests> tests_by_calls(const programs::TargetList& list,
                                           const programs::Targets& targets,
                                           const Settings& settings);
 
+/// Null has none.
+bool has_tests(const CallTests* calls);
+/// Returns the list without the methods that cannot be lowered, which can still get tests by calls. Returns nothing if there are
+/// no such methods, or if the settings rule out tests by calls.
+std::optional<programs::TargetList> lowerable_part(const programs::TargetList& list,
+                                                   const Settings& settings,
+                                                   double timeout_seconds);
+
 /// The tests of each target of a list, in order. The bounds fit each target (task::bounds_of).
 /// A target whose paths call deferred methods is replaced by one that has them.
 std::vector<MethodTests> tests_on_demand(const programs::TargetList& list,
@@ -104,9 +114,18 @@ Result<WrittenTests, std::string> written(const programs::Targets& targets,
                                           std::vector<MethodTests>& methods,
                                           const Settings& settings, CallTests* calls = nullptr);
 
-/// What was done, for people.
-void write_text(const programs::Targets& targets, const std::vector<MethodTests>& methods,
-                const WrittenTests& written, const Settings& settings, std::ostream& out,
-                const CallTests* calls = nullptr);
+/// Writes what was done, for people. It prints each reason once, also if it writes about several classes.
+class Summary {
+ public:
+  void write(const programs::Targets& targets, const std::vector<MethodTests>& methods,
+             const WrittenTests& written, const Settings& settings, std::ostream& out,
+             const CallTests* calls);
+
+  /// Prints the new reasons of a method, and names the methods under which the others stand.
+  void write_reasons(const MethodTests& method, std::ostream& out);
+
+ private:
+  std::map<std::string, std::string> first_entries_{};  // by reason
+};
 
 }  // namespace heapsum::testgen

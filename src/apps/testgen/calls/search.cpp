@@ -333,6 +333,30 @@ Entry entry_of(const programs::Target& target) {
   return {target.java->entry_owner, target.java->entry_method + target.java->entry_descriptor};
 }
 
+bool has_tests(const CallTests* calls) { return calls != nullptr && !calls->tests.empty(); }
+
+std::optional<programs::TargetList> lowerable_part(const programs::TargetList& list,
+                                                   const Settings& settings,
+                                                   double timeout_seconds) {
+  if (!are_calls_wanted(list, settings) || settings.running == Running::no) return {};
+  const lower::Demand demand{
+      list.project->wanted().budget.until(task::deadline_of(timeout_seconds, task::Clock::now())),
+      {lower::kFirstInstructions}};
+  programs::TargetList part = list;
+  part.methods.clear();
+  std::vector<std::size_t> positions;
+  for (std::size_t at = 0; at < list.methods.size(); ++at)
+    if (list.target(at, demand)) {
+      part.methods.push_back(list.methods[at]);
+      positions.push_back(at);
+    }
+  if (positions.size() == list.methods.size()) return {};
+  part.target = [whole = list.target, positions](std::size_t at, const lower::Demand& asked) {
+    return whole(positions[at], asked);
+  };
+  return part;
+}
+
 std::shared_ptr<CallTests> tests_by_calls(const programs::TargetList& list,
                                           const programs::Targets& targets,
                                           const Settings& settings) {

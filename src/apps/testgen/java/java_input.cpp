@@ -63,7 +63,7 @@ bool JavaInput::is_atom(const Object& o) const { return o.held_in || scene_.is_v
 
 void JavaInput::meet(const java::Value& value, const std::string& wish) {
   const java::Reference* i = object_of(value);
-  if (i == nullptr || variables_.contains(i->object)) return;
+  if (i == nullptr || variables_.contains(i->object) || !wrong_.empty()) return;
   const std::string& of = input_.objects[i->object].of;
   if (of.empty()) {
     wrong_ = "the input has an object of a generated class";
