@@ -32,6 +32,8 @@ struct ClassOrigin {
 ClassOrigin origin_of(const syntax::Program& program, const JavaNames& names, syntax::ClassId of);
 /// Returns the class whose code has the lambda; empty if the name is not that of a lambda's class.
 std::string_view host_of_lambda(std::string_view internal_name);
+/// True if the lowered class was generated for an invokedynamic: a lambda, a method of a record or a switch on patterns.
+bool is_class_of_call_site(std::string_view lowered_class);
 
 struct FieldOrigin {
   enum class Role : std::uint8_t {
@@ -70,6 +72,8 @@ enum class MethodRole : std::uint8_t {
 /// The name does not tell a constructor from another method.
 MethodRole role_by_name(std::string_view method);
 MethodRole role_of(const syntax::Program& program, const syntax::Invoke& call);
+/// True for a method such as access$000, by which classes before Java 11 use the private members of their outer class.
+bool is_accessor(std::string_view lowered);
 /// True if a Java method of this name may have been lowered under that one.
 bool may_be_lowered_as(std::string_view java_method, std::string_view lowered);
 

@@ -44,6 +44,8 @@ class DescribedPlaces {
   bool is_internal(syntax::ExprId where);
   /// Returns the expression that a decision of this kind tests there.
   const std::string& subject(syntax::ExprId where, DecisionKind kind);
+  /// Returns that expression without generated names, or an empty string if it has none.
+  std::string plain_subject(syntax::ExprId where, DecisionKind kind);
 
  private:
   struct Described {

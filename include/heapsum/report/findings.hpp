@@ -27,7 +27,13 @@ struct PlaceInSource {
   std::string file{};  // where it is not the program's; there are no columns then
   std::string
       compiled_text{};  // with a compiler's variables, where `text` has the source's expressions for them
+  std::string
+      plain_text{};  // without the names that a compiler generated; empty if `text` has none
 
+  /// The reports of `check` and `scan` for people use this text.
+  [[nodiscard]] const std::string& readable_text() const {
+    return plain_text.empty() ? text : plain_text;
+  }
   /// Fingerprints use the text that does not change between releases.
   [[nodiscard]] const std::string& stable_text() const {
     return compiled_text.empty() ? text : compiled_text;
@@ -116,6 +122,7 @@ struct Decision {
   std::string of{};         // handler: the class that it catches · uncaught: that of the exception
   std::uint32_t flows = 0;  // join: so many came together here
   std::string subject{};  // the expression that is tested: the receiver, the divisor, the condition
+  std::string plain_subject{};  // as PlaceInSource::plain_text
 };
 
 /// "this.head is not null"

@@ -25,6 +25,7 @@ class FrontEnd {
     std::string text;
     bool is_internal = false;  // it mentions something that a compiler generated
     std::string compiled_text{};
+    std::string plain_text{};  // without generated names; empty if `text` has none
   };
   struct Output {
     std::string out, err;

@@ -80,6 +80,16 @@ std::string_view host_of_lambda(std::string_view internal_name) {
   return internal_name.substr(0, mark == std::string_view::npos ? 0 : mark);
 }
 
+bool is_accessor(std::string_view lowered) {
+  constexpr std::size_t kDigits = 3;
+  const std::string_view number = without_prefix("access-", lowered).substr(0, kDigits);
+  return lowered.starts_with("access-") && number.size() == kDigits && is_numeral(number);
+}
+
+bool is_class_of_call_site(std::string_view lowered_class) {
+  return lowered_class.find("--") != std::string_view::npos;
+}
+
 bool may_be_lowered_as(std::string_view java_method, std::string_view lowered) {
   if (java_method == "<init>") return lowered.starts_with("init-");
   if (java_method == "<clinit>") return lowered.starts_with("initialise-");

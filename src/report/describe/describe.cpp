@@ -89,6 +89,7 @@ std::vector<Decision> decisions(DescribedPlaces& places, const Naming& naming,
     if (is_of_input(e) || !is_step_of_source(places, e)) continue;
     Decision d{decision_kind(e.kind), e.result, places[e.where]};
     d.subject = places.subject(e.where, d.kind);
+    d.plain_subject = places.plain_subject(e.where, d.kind);
     if (e.kind == Event::Kind::handler || e.kind == Event::Kind::uncaught)
       d.of = class_name(program, naming, e);
     if (e.kind == Event::Kind::join) d.flows = e.target;

@@ -64,9 +64,12 @@ std::string shown(const PlaceInSource& where) {
 
 PlaceInSource located(const syntax::Program& program, ExprId at, FrontEnd::Expression shown) {
   const Place place = program.source.place(program[at].where.begin);
-  return {place.line, place.column, abbreviated(std::move(shown.text), kLongestText),
+  return {place.line,
+          place.column,
+          abbreviated(std::move(shown.text), kLongestText),
           program.source.file_at(program[at].where.begin),
-          abbreviated(std::move(shown.compiled_text), kLongestText)};
+          abbreviated(std::move(shown.compiled_text), kLongestText),
+          abbreviated(std::move(shown.plain_text), kLongestText)};
 }
 
 PlaceInSource describe(const FrontEnd& source, ExprId where) {
@@ -103,6 +106,13 @@ const std::string& DescribedPlaces::subject(ExprId where, DecisionKind kind) {
   const bool is_call = as<syntax::Invoke>(program, where) != nullptr;
   if (kind == DecisionKind::branch && is_call) text.insert(0, "the precondition of ");
   return text;
+}
+
+std::string DescribedPlaces::plain_subject(ExprId where, DecisionKind kind) {
+  if (described(where).place.plain_text.empty()) return {};
+  const Tested what = tested(*source_, where, kind);
+  const auto* expression = std::get_if<ExprId>(&what);
+  return expression == nullptr ? "" : described(*expression).place.plain_text;
 }
 
 }  // namespace heapsum::report

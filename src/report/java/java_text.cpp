@@ -36,10 +36,34 @@ std::string java_constant(const Program& program, const Invoke& call) {
                             : java::literal(constant->text, java::Style::report);
 }
 
+/// javac gives a local class a field with this prefix for each variable that it captures.
+constexpr std::string_view kCaptured = "val$";
+
+/// The class is a lambda's, an anonymous or a local one, or one for the call site of an invokedynamic.
+bool is_generated_class(std::string_view name) {
+  const std::size_t mark = name.rfind('$');
+  return name == "lambda" ||
+         (mark != std::string_view::npos && name.find_first_of("0123456789", mark) == mark + 1);
+}
+
+/// The methods that are generated for call sites name their variables by slot. A method's body follows its parts.
+bool is_generated_variable(const Program& program, std::string_view name, ExprId at) {
+  if (name.size() < 2 || name[0] != 'l' ||
+      name.find_first_not_of("0123456789", 1) != std::string_view::npos)
+    return false;
+  const Method* around = nullptr;
+  for (const Method& m : program.methods)
+    if (m.kind != Method::Kind::abstract && m.body.index() >= at.index() &&
+        (around == nullptr || m.body.index() < around->body.index()))
+      around = &m;
+  return around != nullptr && lower::is_class_of_call_site(program[around->owner].name);
+}
+
 class JavaText {
  public:
-  /// Characters and the variables that javac adds: as in the source, or as numbers and slots.
-  enum class Copies : std::uint8_t { resolved, kept };
+  /// Characters and the variables that javac adds: as in the source, or as numbers and slots. `plain` resolves them, and also
+  /// leaves out each name that javac or lowering has generated.
+  enum class Copies : std::uint8_t { resolved, kept, plain };
 
   JavaText(const Program& program, const JavaView* java, Copies copies = Copies::resolved)
       : program_(program), names_(program, java), copies_(copies) {}
@@ -59,7 +83,11 @@ class JavaText {
     return std::get_if<T>(&program_[at].node);
   }
 
+  [[nodiscard]] bool is_plain() const { return copies_ == Copies::plain; }
+
   JavaText& put(std::string_view text) {
+    if (is_plain() && text == "." && out_.ends_with(kLeftOut))
+      out_.insert(out_.size() - kLeftOut.size(), "(").append(")");
     out_ += text;
     return *this;
   }
@@ -101,7 +129,7 @@ class JavaText {
   }
 
   [[nodiscard]] std::optional<ExprId> copied(const std::string& name, ExprId at) const {
-    return copies_ == Copies::resolved ? iterator_or_subject(program_, name, at) : std::nullopt;
+    return copies_ != Copies::kept ? iterator_or_subject(program_, name, at) : std::nullopt;
   }
 
   /// Returns `all` if this is a call on the iterator of `for (... : all)`.
@@ -138,13 +166,15 @@ class JavaText {
   }
 
   void variable(const std::string& name, ExprId at, Level least) {
-    if (const auto loop = copies_ == Copies::resolved ? lower::for_each_variable(program_, name, at)
-                                                      : std::nullopt) {
+    if (const auto loop =
+            copies_ != Copies::kept ? lower::for_each_variable(program_, name, at) : std::nullopt) {
       loop->copy_of ? put(*loop->copy_of, least) : put("index");
     } else if (const auto source = copied(name, at)) {
       put(*source, least);
     } else if (!lower::is_stack_variable(name)) {
-      put(names_.variable(name));
+      put(is_plain() && is_generated_variable(program_, names_.variable(name), at)
+              ? std::string(kLeftOut)
+              : names_.variable(name));
     } else if (const auto value = lower::held_by(program_, name, at)) {
       put(*value, least);
     } else {
@@ -182,8 +212,16 @@ class JavaText {
   }
   void node(ExprId, const Decimal& e, Level) { put(float_text(e.bits, e.format)); }
   void node(ExprId, const Text& e, Level) { put(e.literal); }
-  void node(ExprId, const New& e, Level) { put("new ").put(names_.type(e.class_name)).put("()"); }
-  void node(ExprId, const ReadField& e, Level) {
+  void node(ExprId, const New& e, Level) {
+    if (is_plain() && is_generated_class(names_.type(e.class_name))) return void(put(kLeftOut));
+    put("new ").put(names_.type(e.class_name)).put("()");
+  }
+  void node(ExprId, const ReadField& e, Level least) {
+    if (const std::string name = names_.field(e.field); is_plain()) {
+      if (name.starts_with("this$")) return void(put(e.object, least));
+      if (name.starts_with(kCaptured)) return void(put(name.substr(kCaptured.size())));
+      if (name.starts_with('$') || names_.is_lambda(e.object)) return void(put(kLeftOut));
+    }
     put(e.object, Level::primary).put(".").put(names_.field(e.field));
   }
   void node(ExprId at, const WriteField& e, Level least) {
@@ -263,6 +301,7 @@ class JavaText {
         return infix(e.arguments[0], {"==", Level::equality}, e.arguments[1], least);
       case lower::MethodRole::constant: return void(put(java_constant(program_, e)));
       case lower::MethodRole::method:
+        if (is_plain() && put_generated_call(e, least)) return;
         if (const auto parts = concatenated(e); parts.size() > 1) return sum(parts, least);
         if (names_.passes_argument_on(e)) return void(put(e.arguments[0], Level::primary));
         put(e.object, Level::primary);
@@ -270,6 +309,16 @@ class JavaText {
     }
     put(".").put(names_.method(e));
     list(e.arguments, 0, looks_for_char(e));
+  }
+  /// A switch on patterns stands for its subject. Returns false, and writes nothing, if the source has the call.
+  bool put_generated_call(const Invoke& e, Level least) {
+    if (!e.of_class || names_.passes_argument_on(e)) return false;
+    const std::string name = lower::source_member(program_, e.method);
+    if (!lower::is_accessor(e.method) && !name.starts_with("lambda$") && !name.starts_with('$') &&
+        !names_.is_of_call_site(e))
+      return false;
+    name.ends_with("Switch") && !e.arguments.empty() ? put(e.arguments[0], least) : put(kLeftOut);
+    return true;
   }
   /// new StringBuilder().append(a).append(b).toString() is what lowering makes of a + b.
   [[nodiscard]] std::vector<ExprId> concatenated(const Invoke& e) const {
@@ -295,6 +344,8 @@ class JavaText {
   }
   void constructor(const Invoke& e) {
     const auto* made = made_by(e.object);
+    if (made != nullptr && is_plain() && is_generated_class(names_.type(made->class_name)))
+      return void(put(kLeftOut));
     if (made != nullptr)
       put("new ").put(names_.type(made->class_name));
     else
@@ -312,6 +363,8 @@ class JavaText {
     });
   }
   void node(ExprId, const Cast& e, Level least) {
+    if (is_plain() && is_generated_class(names_.type(e.class_name)))
+      return void(put(e.object, least));
     prefix(fmt::format("({}) ", names_.type(e.class_name)), e.object, least);
   }
   void node(ExprId at, const Convert& e, Level least) {
@@ -378,6 +431,9 @@ JavaExpression java_text(const Program& program, const JavaView* java, ExprId at
   if (std::string compiled = JavaText(program, java, JavaText::Copies::kept).of(at).text;
       compiled != shown.text)
     shown.compiled_text = std::move(compiled);
+  if (std::string plain = JavaText(program, java, JavaText::Copies::plain).of(at).text;
+      plain != shown.text)
+    shown.plain_text = std::move(plain);
   return shown;
 }
 

@@ -54,6 +54,16 @@ class SourceNames {
            program_[call.target].result.resolved.is_reference();
   }
 
+  [[nodiscard]] bool is_lambda(syntax::ExprId object) const {
+    const syntax::Type& type = program_[object].type;
+    return type.kind == syntax::Type::Kind::object &&
+           lower::source_type(program_[type.of].name) == "lambda";
+  }
+
+  [[nodiscard]] bool is_of_call_site(const syntax::Invoke& call) const {
+    return lower::is_class_of_call_site(program_[program_[call.target].owner].name);
+  }
+
  private:
   [[nodiscard]] bool is_generated(const syntax::Invoke& call) const {
     const syntax::Method& callee = program_[call.target];
