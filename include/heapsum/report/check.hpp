@@ -179,8 +179,9 @@ struct FoundInvariants {
 
 /// A source file that was found on the disk.
 struct SourceFile {
-  std::string path;           // from the working directory
-  std::string in_repository;  // from the root of the repository; absolute if it is outside
+  std::string path;  // from the working directory
+  std::string
+      in_repository;  // from the root of the repository; absolute if it is outside; empty: SARIF has the name
 };
 
 struct CheckFindings {
@@ -224,6 +225,8 @@ std::string rule_id(OutcomeKind kind);
 const Defect* defect_of(const CheckFindings& findings, const Property& property);
 /// "src/shop/Cart.java:4" or "list.javalite:9:11"
 std::string shown(const CheckFindings& findings, const PlaceInSource& where);
+/// The same with the path of its source, if that is among these.
+std::string shown(const std::map<std::string, SourceFile>& sources, const PlaceInSource& where);
 /// The input on one line: what is not null, false or 0 and what points to the same object.
 std::string in_one_line(const HeapLiteral& heap);
 

@@ -89,7 +89,8 @@ class Scan {
  public:
   Scan(const programs::Project& project, const Settings& settings, const Hunter::Ends& ends,
        cluster::Job* job)
-      : settings_(settings),
+      : project_(project),
+        settings_(settings),
         collection_(project),
         interim_(project, settings),
         groups_(groups_of(project, settings)),
@@ -474,7 +475,10 @@ class Scan {
     const report::Defect* kept = collection_.add(std::move(failed), entry);
     if (kept == nullptr || kept->label != report::Label::bug) return;
     yield_ = Yield::something;
-    if (settings_.on_bug) settings_.on_bug(*kept);
+    if (!settings_.on_bug) return;
+    report::Defect shown = *kept;
+    shown.where.file = check::openable_path(project_, shown.where.file);
+    settings_.on_bug(shown);
   }
 
   [[nodiscard]] std::string usual_obstacle(const Method& m) const {
@@ -498,6 +502,7 @@ class Scan {
     return !found_.stop.empty();
   }
 
+  const programs::Project& project_;
   const Settings& settings_;
   Collection collection_;
   Interim interim_;

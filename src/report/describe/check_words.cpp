@@ -145,10 +145,13 @@ const Defect* defect_of(const CheckFindings& findings, const Property& p) {
 
 std::string shown(const CheckFindings& findings, const PlaceInSource& where) {
   if (where.file.empty()) return fmt::format("{}:{}", findings.file, shown(where));
-  const auto source = findings.sources.find(where.file);
-  return source == findings.sources.end()
-             ? shown(where)
-             : shown({where.line, where.column, {}, source->second.path});
+  return shown(findings.sources, where);
+}
+
+std::string shown(const std::map<std::string, SourceFile>& sources, const PlaceInSource& where) {
+  const auto source = sources.find(where.file);
+  return source == sources.end() ? shown(where)
+                                 : shown({where.line, where.column, {}, source->second.path});
 }
 
 std::string in_one_line(const HeapLiteral& heap) {

@@ -21,15 +21,16 @@ namespace heapsum::report {
 
 namespace {
 
-void write_finding(const ScanFinding& finding, const Defect& first_of_group, const Ink& ink,
+void write_finding(const ScanFinding& finding, const Defect& first_of_group,
+                   const std::map<std::string, SourceFile>& sources, const Ink& ink,
                    std::ostream& out) {
   const Defect& d = finding.defect;
   const PlaceInSource& where = d.where;
   const std::string label = word(*d.label);
-  fmt::print(out, "{}: {}: {}{}{}\n", ink.bold(shown(where)),
+  fmt::print(out, "{}: {}: {}{}{}\n", ink.bold(shown(sources, where)),
              d.label == Label::bug ? ink.bad(label) : ink.warning(label),
              d.is_of_law() ? "" : title(d), where.text.empty() || d.is_of_law() ? "" : ": ",
-             where.text);
+             where.readable_text());
   for (const std::string& line : d.scenario.statements) fmt::print(out, "    {}\n", line);
   const auto note = [&](const char* name, const std::string& text) {
     if (!text.empty()) fmt::print(out, "  {}{}\n", ink.faint(padded(name, 8)), text);
@@ -39,9 +40,9 @@ void write_finding(const ScanFinding& finding, const Defect& first_of_group, con
     for (const std::string& values : d.values)
       note(&values == d.values.data() ? "values" : "meaning", values);
   if (finding.needs_particular_values) note("input", "needs particular values");
-  if (d.thrown_at) note("thrown", "at " + shown(*d.thrown_at));
+  if (d.thrown_at) note("thrown", "at " + shown(sources, *d.thrown_at));
   if (&d != &first_of_group)
-    note("cause", "probably the same as at " + shown(first_of_group.where));
+    note("cause", "probably the same as at " + shown(sources, first_of_group.where));
   note("because", d.label_reason);
   if (d.label == Label::bug && !d.is_on_jvm)
     note("replay", "reproduced on the concrete machine only" +
@@ -136,7 +137,8 @@ std::size_t ScanFindings::count(Label label) const {
 void write_text(const ScanFindings& f, const ScanStyle& style, std::ostream& out) {
   const Ink ink(style.color);
   for (const auto& group : listed_groups(f, style))
-    for (const ScanFinding* one : group) write_finding(*one, group.front()->defect, ink, out);
+    for (const ScanFinding* one : group)
+      write_finding(*one, group.front()->defect, f.sources, ink, out);
   if (style.verbose) write_gaps(f, out);
   write_coverage(f, out);
   std::vector<std::string> others;

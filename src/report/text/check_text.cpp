@@ -89,8 +89,8 @@ class CheckText {
   void defect(const Defect& d) {
     out_ << headline(d) << '\n';
     if (const auto& at = d.thrown_at)
-      lines("thrown",
-            {fmt::format("at {}{}{}", shown(*at), at->text.empty() ? "" : ": ", at->text)});
+      lines("thrown", {fmt::format("at {}{}{}", shown(f_.sources, *at),
+                                   at->text.empty() ? "" : ": ", at->readable_text())});
     if (!d.unconfirmed.empty()) lines("because", {d.unconfirmed});
     const bool is_listed =
         f_.has_built_inputs && !d.made_by.empty() && !d.scenario.statements.empty();
@@ -157,7 +157,7 @@ class CheckText {
                                  : is_excused           ? ink_.warning("warning")
                                                         : ink_.bad("error");
     return fmt::format("{}: {}: {}: {}", ink_.bold(place(d.where)), severity, title(d),
-                       d.where.text);
+                       d.where.readable_text());
   }
 
   void in_lines(std::vector<const Defect*> rest) {
@@ -316,8 +316,11 @@ class CheckText {
 
   void trace(const std::vector<Decision>& decisions) {
     std::vector<std::string> steps;
-    for (const Decision& d : decisions)
-      steps.push_back(fmt::format("{}: {}", shown(d.where), sentence(d)));
+    for (Decision d : decisions) {
+      if (!d.plain_subject.empty()) d.subject = d.plain_subject;
+      const std::string where = d.where.file.empty() ? shown(d.where) : place(d.where);
+      steps.push_back(fmt::format("{}: {}", where, sentence(d)));
+    }
     if (!steps.empty()) lines("trace", steps);
   }
 
@@ -464,7 +467,7 @@ class CheckText {
     }
   }
   void loop_proof(const Induction::Loop& loop) {
-    fmt::print(out_, "    {}: {}\n", place(loop.where), loop.where.text);
+    fmt::print(out_, "    {}: {}\n", place(loop.where), loop.where.readable_text());
     invariants(loop.rounds == 0 ? "" : counted(loop.rounds, "iteration") + " assumed; ",
                loop.invariants);
   }
@@ -482,7 +485,7 @@ class CheckText {
     out_ << '\n';
     for (const Property& p : f_.properties)
       fmt::print(out_, "{}  {}: {}  {}\n", padded(word(p.standing), 11), place(p.where),
-                 word(p.kind), p.where.text);
+                 word(p.kind), p.where.readable_text());
   }
 
   void properties() {

@@ -18,6 +18,8 @@ namespace heapsum::check {
 /// Finds the files with these paths in the project, and their paths in its repository.
 std::map<std::string, report::SourceFile> sources_in(const programs::Project& project,
                                                      const std::set<std::string>& files);
+/// Returns the path of one such file from the working directory, or its name if it is not found.
+std::string openable_path(const programs::Project& project, const std::string& file);
 
 /// Several threads may use it at once.
 class Labeller {

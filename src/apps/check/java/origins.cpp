@@ -180,9 +180,15 @@ void relocate(const programs::Project& project, const programs::Target& target,
 std::map<std::string, report::SourceFile> source_files(const programs::Project& project,
                                                        const report::CheckFindings& findings) {
   std::map<std::string, report::SourceFile> all;
-  for (const std::string& name : files_in(findings))
-    if (const fs::path file = fs::path(project.root()) / name; is_file(file))
-      all.emplace(name, report::SourceFile{name, source_file(file).in_repository});
+  for (const std::string& name : files_in(findings)) {
+    if (const fs::path file = fs::path(project.root()) / name; is_file(file)) {
+      const fs::path shown = project.root().empty() ? file : file.lexically_normal();
+      all.emplace(name, report::SourceFile{shown.string(), source_file(file).in_repository});
+    } else if (const auto found = project.is_single() ? find_source(project.wanted().program, name)
+                                                      : std::nullopt) {
+      all.emplace(name, report::SourceFile{found->string(), {}});
+    }
+  }
   return all;
 }
 

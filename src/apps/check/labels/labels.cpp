@@ -400,6 +400,11 @@ std::map<std::string, report::SourceFile> sources_in(const programs::Project& pr
   return source_files(project, findings);
 }
 
+std::string openable_path(const programs::Project& project, const std::string& file) {
+  const auto sources = sources_in(project, {file});
+  return sources.empty() ? file : sources.begin()->second.path;
+}
+
 Labeller::Labeller(classfile::ClassPath& classes, Sources sources, std::string encoding)
     : code_(std::make_unique<Code>(classes, std::move(sources), std::move(encoding))) {}
 

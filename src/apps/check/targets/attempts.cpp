@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/apps/check/labels.hpp>
+
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/lowering_account.hpp>
 
@@ -167,8 +169,11 @@ void Attempts::announce(std::size_t at, const programs::Target& target,
   interim_.add(at, target, found);
   if (!settings_.on_defect || found.empty()) return;
   std::vector<report::Defect> shown = found;
-  if (targets_.list().project)
-    for (report::Defect& d : shown) relocate(*targets_.list().project, target, d);
+  if (const auto& project = targets_.list().project)
+    for (report::Defect& d : shown) {
+      relocate(*project, target, d);
+      d.where.file = openable_path(*project, d.where.file);
+    }
   const std::lock_guard lock(mutex_);
   for (const report::Defect& d : shown)
     if (announced_.insert(fmt::format("{} {}", report::shown(d.where), word(d.kind))).second)
