@@ -84,6 +84,11 @@ def of_text(command: str, code: int, text: str) -> Iterator[str]:
         yield "each branch has a test"
 
 
+def tested_methods(text: str) -> set[str]:
+    """Reads the summary of `testgen`, which has a line for each method and for each file."""
+    return {f"a test of {method}" for method in re.findall(r"^(?!\S+\.java:)(\S+): [1-9]\d* tests?\b", text, re.MULTILINE)}
+
+
 JSON_READERS: dict[str, Callable[[Json], Iterator[str]]] = {
     "check": of_check, "view": of_check, "scan": of_scan, "equiv": verdicts, "run": of_run, "diff": of_diff,
     "compare": of_compare, "effects": of_effects, "prob": of_prob,

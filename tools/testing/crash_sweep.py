@@ -47,6 +47,10 @@ class Trial:
                 "-j", "1", "--max-work", str(work)]
 
 
+def seconds_for(work: int) -> float:
+    return SECONDS_OF_SETUP + SECONDS_OF_MILLION * work / 1_000_000
+
+
 def ending_of(words: list[str], folder: Path, seconds: float) -> tuple[int | None, str]:
     """Returns the exit code, or None for a run that is too long, and the output."""
     log, begin = folder / "output.txt", time.monotonic()
@@ -73,7 +77,7 @@ def fault_of(trial: Trial, code: int | None, output: str) -> str:
 
 def outcome_of(trial: Trial, args: argparse.Namespace) -> str:
     words = trial.words(args.max_work)
-    seconds = args.slowdown * (SECONDS_OF_SETUP + SECONDS_OF_MILLION * args.max_work / 1_000_000)
+    seconds = args.slowdown * seconds_for(args.max_work)
     with tempfile.TemporaryDirectory() as scratch:
         trial.subject.write(Path(scratch))
         code, output = ending_of([str(args.binary.resolve()), *words], Path(scratch), seconds)

@@ -5,7 +5,10 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
-NAMES = ("Order Ticket Route Shelf Badge Crate Ledger Parcel Visit Berth Quota Roster Signal Tariff Voucher Window").split()
+from java_idioms import Idioms
+
+# The last four are also names of java.util.
+NAMES = "Order Ticket Route Shelf Badge Crate Ledger Parcel Visit Berth Quota Roster Stack Vector Date Currency".split()
 JDK_TYPES = ["int", "int", "long", "boolean", "String", "Integer"]
 # A container has its type, its start, and how it takes the value v, gives one and drops one. Each may use the number i.
 CONTAINERS = [
@@ -50,6 +53,10 @@ class Maker:
         for one in self.types[:-1]:
             self.random.choice(kinds)(one)
         self.random.choice([self.holder, self.chain, self.tree])(self.types[-1])
+        idioms = Idioms(random.Random(f"idioms {seed}"))
+        for one in self.types:
+            if "class " in one.head and idioms.random.random() < 0.3:
+                one.members += idioms.members()
 
     def own(self) -> str:
         return self.random.choice(self.types).name

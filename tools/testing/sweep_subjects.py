@@ -8,6 +8,7 @@ from functools import cache, partial
 from pathlib import Path
 from zipfile import ZipFile
 
+from java_idioms import everyday_class
 from java_projects import project
 
 JARS = [Path("/usr/share/java") / name for name in ("commons-lang3.jar", "commons-collections4.jar", "guava.jar")]
@@ -44,6 +45,12 @@ def generated_subjects(first: int, count: int) -> Iterator[Subject]:
     for seed in range(first, first + count):
         files = {name: text.encode() for name, text in project(seed).items()}
         yield Subject(f"project {seed}", partial(write_sources, files, list(files)[seed % len(files)]))
+
+
+def everyday_subjects(first: int, count: int) -> Iterator[Subject]:
+    for seed in range(first, first + count):
+        files = {name: text.encode() for name, text in everyday_class(seed).items()}
+        yield Subject(f"class {seed}", partial(write_sources, files, "Main.java"), "Main.java")
 
 
 @cache

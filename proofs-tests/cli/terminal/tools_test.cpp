@@ -17,6 +17,11 @@ TEST(ReleaseGate, RecordsAReleaseAndRefusesAWorseBinary) {
   EXPECT_EQ(run.exit_code, 0) << run.err;
 }
 
+TEST(ReleaseGate, ListsWhatOneOfTwoBinariesLoses) {
+  const ToolRun run = shell("python3 -B proofs-tests/gate/against_test.py");
+  EXPECT_EQ(run.exit_code, 0) << run.err;
+}
+
 TEST(WorkMeter, SeesCountedWorkAndFindsTimeWithoutIt) {
   const ToolRun run = shell("python3 -B proofs-tests/cli/terminal/meter_test.py");
   EXPECT_EQ(run.exit_code, 0) << run.err;
