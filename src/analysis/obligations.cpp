@@ -79,7 +79,10 @@ std::vector<HandedOut> handed_out(Code& code) {
   std::set<std::pair<const Klass*, const Function*>> seen;
   for (auto objects = trace.run(); !objects.empty(); objects = trace.run())
     for (const auto& [of, function, is_allocated, as] : objects) {
-      if (!is_allocated || (of != nullptr && is_nameable(of)) || !seen.emplace(of, function).second)
+      // The trace ends at a value whose declared class has no subclass.
+      const bool is_evident =
+          is_allocated || (as.empty() && code.subtypes(of->name).size() == 1 && !of->is_abstract());
+      if (!is_evident || (of != nullptr && is_nameable(of)) || !seen.emplace(of, function).second)
         continue;
       all.push_back({of, function,
                      of != nullptr ? callable_on(code, *of)

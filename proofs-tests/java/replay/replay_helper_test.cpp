@@ -167,6 +167,16 @@ TEST_F(ReplayHelper, ConcurrentRunsWaitForOneCompilation) {
   EXPECT_EQ(run.out, "3\n1\n") << run.err;
 }
 
+TEST_F(ReplayHelper, ARunDoesNotWaitForASuspendedCompilationOfTheHelper) {
+  folder_.write("T.java", std::string("class T { static int f(int i) { return 1 / i; } }"));
+  // flock holds the lock until heapsum ends, and shows no progress.
+  const ToolRun run = shell(fmt::format(
+      "cd {} && mkdir -p -m 700 cache/heapsum && XDG_CACHE_HOME=$PWD/cache flock -o cache/heapsum "
+      "heapsum check T.java --timeout 100",
+      folder_.path("")));
+  EXPECT_TRUE(says(run, "reproduced on a JVM")) << run.out << run.err;
+}
+
 TEST_F(ReplayHelper, TheReportNamesTheLimitThatCutsAWaitingReplay) {
   const std::string file = folder_.write(
       "T.java", program(on_jvm_only("f", "rest()"),

@@ -73,8 +73,9 @@ void LawfulElements::note(const MethodPlace& place) {
   compares_ |= name == "compareTo" || name == "compare" || name == "equals" || name == "hashCode";
   orders_ |= name.starts_with("compare") && models::is_lawful(place.owner->name);
   if (is_on_ && place.method->code && !place.owner->is_made() &&
-      !place.owner->name.starts_with("heapsum/") && is_checked_code(place.owner->name))
-    checked_.insert(place.method);
+      !place.owner->name.starts_with("heapsum/") &&
+      !classfile::is_of_the_runtime(place.owner->name))
+    own_methods_.insert(place.method);
 }
 
 bool LawfulElements::is_checked_code(const std::string& name) const {
@@ -126,8 +127,8 @@ void LawfulElements::settle() {
     if (is_generic_ && !classfile::is_of_the_runtime(name) && !classes_.klass(name).is_made())
       admit_declared(classes_.klass(name));
   // A lawful order excludes each path on which it gets an array, since an input array is not an element.
-  if (orders_ && (stores_arrays_ ||
-                  (!passing_arrays_.empty() && facts_.may_order_array(checked_, passing_arrays_))))
+  if (orders_ && (stores_arrays_ || (!passing_arrays_.empty() &&
+                                     facts_.may_order_array(own_methods_, passing_arrays_))))
     remarks_.doubts.emplace("the code may compare an array as an element of --elements lawful");
   if (!is_generic_) return;
   admitted_.erase(std::string(kObject));

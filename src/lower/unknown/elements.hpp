@@ -47,7 +47,7 @@ class LawfulElements : Part {
   bool is_on_ = false, is_generic_ = false, compares_ = false, are_alone_ = false;
   bool orders_ = false, stores_arrays_ = false;
   assumptions::Facts::Calls passing_arrays_{};
-  std::set<const classfile::Method*> checked_{};
+  std::set<const classfile::Method*> own_methods_{};
   const classfile::Method* entry_ = nullptr;
   std::set<std::string> named_{};
   std::set<std::string> nests_{};  // the outermost classes of the entry's class and its supertypes
