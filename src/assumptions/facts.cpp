@@ -208,6 +208,8 @@ bool Facts::depends_on_assertions(const std::string& owner, const classfile::Met
 
 std::size_t Facts::edges_walked() const { return parts_->escape.walked(); }
 
+std::size_t Facts::graph_weight() const { return parts_->escape.weight(); }
+
 bool Facts::is_recursive(const classfile::Method& method) {
   const OwnMethod* m = parts_->code.method(&method);
   return m != nullptr && parts_->code.may_recurse(*m);

@@ -221,6 +221,8 @@ class Facts {
   bool depends_on_assertions(const std::string& owner, const classfile::Method& method);
   /// Returns the number of edges of the points-to graph that the queries have followed so far.
   [[nodiscard]] std::size_t edges_walked() const;
+  /// Returns the size of the points-to graph and its sets, to which the cost of the analysis is proportional.
+  [[nodiscard]] std::size_t graph_weight() const;
 
  private:
   struct Parts;

@@ -215,6 +215,19 @@ TEST_F(NarrowRules, TheLimitOnInputClassesConcernsOnlyAMethodThatCanReachThem) {
       ends(check(many_parts(), "--include T.size"), 5, "more classes than --max-work allows"));
 }
 
+TEST_F(NarrowRules, EquivPaysLittleForTheAnalysisOfManyIndependentClasses) {
+  for (const std::string version : {"old", "new"}) {
+    std::string all = "public class T { public interface Part {}";
+    for (int n = 0; n < 400; ++n)
+      all += fmt::format(
+          "public static class C{} implements Part {{ public int next(int m) {{ return {}; }} }}",
+          n, version == "new" && n < 12 ? "2 + m - 1" : "m + 1");
+    folder_.write(version + "/T.java", all + "}");
+  }
+  EXPECT_TRUE(ends(folder_.run("heapsum equiv old new -j 1 --timeout 0 --max-work 100000"), 0,
+                   "equivalent"));
+}
+
 class ReadableReports : public ::testing::Test {
  protected:
   void SetUp() override {

@@ -27,6 +27,7 @@ class Escape {
   }
   /// Returns the number of edges that provenance() has followed so far.
   [[nodiscard]] std::size_t walked() const { return all_.walked; }
+  [[nodiscard]] std::size_t weight() const { return all_.graph.weight(); }
   /// Returns the objects and, at any depth, the contents of those that are arrays or JDK objects of the program.
   [[nodiscard]] std::set<SiteId> with_contents(const Sites& objects) const;
   /// Returns the exact classes of the objects; nothing if one is not known.

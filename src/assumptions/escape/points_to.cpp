@@ -141,6 +141,12 @@ void PointsTo::watch(Node node, std::function<void(SiteId)> watcher) {
 }
 
 /// A node with many edges waits until the others are done, so that it passes on many sites at once.
+std::size_t PointsTo::weight() const {
+  std::size_t all = nodes_.size();
+  for (const Set& set : nodes_) all += set.sites.size();
+  return all;
+}
+
 void PointsTo::solve(const Budget& budget) {
   constexpr std::size_t kManyEdges = 64;
   std::deque<Node> hubs, due;

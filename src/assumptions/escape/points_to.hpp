@@ -60,6 +60,9 @@ class PointsTo {
   [[nodiscard]] const Site& operator[](SiteId id) const { return sites_[id]; }
   [[nodiscard]] SiteId size() const { return static_cast<SiteId>(sites_.size()); }
 
+  /// Returns the number of nodes plus the sizes of their sets. It does not depend on the order of solving.
+  [[nodiscard]] std::size_t weight() const;
+
  private:
   using Bits = std::vector<std::uint64_t>;  // by site
   /// What is known of the sites that a type admits.

@@ -21,7 +21,8 @@ namespace {
 constexpr const char* kStoppedAnalysis =
     "--timeout or an interrupt stopped the analysis of the classes";
 
-constexpr task::Work kWorkOfLowering = 10'000, kWorkOfClass = 300, kWorkOfExpression = 3;
+constexpr task::Work kWorkOfLowering = 10'000, kWorkOfClass = 300, kWorkOfExpression = 3,
+                     kWorkOfWeight = 2;
 
 /// The points-to analysis is quadratic, up to the size at which it leaves classes out.
 task::Work work_of_facts(std::size_t classes) {
@@ -163,8 +164,10 @@ class PairBuilder {
       // The facts of the fields that lowering asks for can cost twice as much again.
       if (wish_.most_work && 3 * work_of_facts(analysed.size()) > *wish_.most_work)
         return Error{kNotLowered};
-      wish_.on_work(work_of_facts(analysed.size()));
       now_->facts.emplace(now_->classes, analysed, entry.name, demand_.budget);
+      // Classes that pass few objects to each other cost far less than the bound.
+      wish_.on_work(std::min<task::Work>(work_of_facts(analysed.size()),
+                                         kWorkOfWeight * now_->facts->graph_weight()));
     }
     if (now_->facts->has_given_up()) return Error{kStoppedAnalysis};
     start.facts = &*now_->facts;
