@@ -196,6 +196,10 @@ class Facts {
   /// One of these elements may be a JDK object that no input can be, and the readers may tell it from a usual collection.
   bool may_notice_inherited(const std::string& of,
                             const std::set<const classfile::Method*>& readers);
+  using Calls = std::set<std::pair<const classfile::Method*, classfile::Pc>>;
+  /// One of the methods may pass an array to `compareTo`, to a comparator, or to a JDK method that calls these. `passing` has
+  /// their calls that take an array for an Object.
+  bool may_order_array(const std::set<const classfile::Method*>& methods, const Calls& passing);
   /// Returns the lambdas that may outlive the call that creates them.
   std::vector<Lambda> lasting_lambdas();
   std::vector<HiddenEntry> hidden_entries();
@@ -217,6 +221,8 @@ class Facts {
   bool depends_on_assertions(const std::string& owner, const classfile::Method& method);
   /// Returns the number of edges of the points-to graph that the queries have followed so far.
   [[nodiscard]] std::size_t edges_walked() const;
+  /// Returns the size of the points-to graph and its sets, to which the cost of the analysis is proportional.
+  [[nodiscard]] std::size_t graph_weight() const;
 
  private:
   struct Parts;
