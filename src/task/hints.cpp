@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Hints at faster options. Counts say where the work of a run went, and so which options could help. They cannot say what those
 // options cost instead: `--k none` saves the aliases at the bound, but gives a recursion over a tree far more paths. So the options
-// are tried first, at small bounds and for a small share of the run's work.
+// are tried first, for a small share of the run's work.
 #include <algorithm>
 #include <chrono>
 #include <cmath>
 #include <optional>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include <heapsum/report/comparison.hpp>
 #include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/task/advice.hpp>
-#include <heapsum/task/exploration.hpp>
+#include <heapsum/task/desk.hpp>
 
-#include "strategy.hpp"
+#include "costs.hpp"
 
 namespace heapsum::task {
 namespace {
@@ -23,11 +24,16 @@ using semantics::kUnbounded;
 
 /// About microseconds. The rates of `Work` are meant for limits, and are too coarse to compare two policies.
 struct RunCost {
-  double steps = 0, queries = 0, aliases = 0, numbers = 0;
-  [[nodiscard]] double total() const { return steps + queries + aliases + numbers; }
+  double steps = 0, queries = 0, aliases = 0, other_splits = 0, numbers = 0;
+  [[nodiscard]] double total() const { return steps + queries + aliases + other_splits + numbers; }
+  /// Each alias that a bound forces brings further splits, on the writes that it may meet.
+  [[nodiscard]] bool is_for_aliases() const {
+    return 3 * (aliases + other_splits) >= total() && 8 * aliases >= other_splits;
+  }
 };
 
-RunCost cost_of(const report::Stats& stats) {
+RunCost cost_of(const report::Tail& tail) {
+  const report::Stats& stats = tail.stats;
   constexpr double kStep = 0.04, kQuery = 0.25, kSplit = 0.45, kSearch = 10, kIntegers = 2000,
                    kUndecided = kBriefEffort * kWorkOfEffort;
   const auto sum = [](const auto& counts, std::initializer_list<const char*> names) {
@@ -35,63 +41,107 @@ RunCost cost_of(const report::Stats& stats) {
     for (const char* name : names) all += static_cast<double>(report::count_of(counts, name));
     return all;
   };
-  return {.steps = kStep * static_cast<double>(stats.steps),
-          .queries = kQuery * sum(stats.queries, {"total"}) +
-                     kSplit * sum(stats.splits, {"read over write", "select", "atom", "implied"}),
-          .aliases = kSplit * sum(stats.splits, {"alias", "depth"}),
-          .numbers = kSearch * sum(stats.queries, {"sat", "orders", "parts"}) +
-                     kIntegers * sum(stats.parts, {"integers"}) +
-                     kWorkOfZ3 * (sum(stats.queries, {"z3"}) + sum(stats.parts, {"z3", "ranges"})) +
-                     kUndecided * (sum(stats.queries, {"unknown"}) + sum(stats.parts, {"unknown"}))};
+  // A limit may have cut the last query short.
+  const double undecided =
+      std::max(sum(stats.queries, {"unknown"}) - (tail.complete() ? 0 : 1), 0.0);
+  return {
+      .steps = kStep * static_cast<double>(stats.steps),
+      .queries = kQuery * sum(stats.queries, {"total"}),
+      .aliases = kSplit * sum(stats.splits, {"alias", "depth"}),
+      .other_splits = kSplit * sum(stats.splits, {"read over write", "select", "atom", "implied"}),
+      .numbers = kSearch * sum(stats.queries, {"sat", "orders", "parts"}) +
+                 kIntegers * sum(stats.parts, {"integers"}) +
+                 kWorkOfZ3 * (sum(stats.queries, {"z3"}) + sum(stats.parts, {"z3", "ranges"})) +
+                 kUndecided * (undecided + sum(stats.parts, {"unknown"}))};
 }
 
-/// The size of a task is its k, or else its --unwind less one.
+/// The size of a task is its k or its largest scope, whichever is less. Without these it is its --unwind less one.
 std::uint32_t size_of(const semantics::Bounds& bounds) {
-  return bounds.k != kUnbounded ? bounds.k : std::max(bounds.unwind, 1U) - 1;
+  std::uint32_t largest = 0;
+  for (const std::uint32_t most : bounds.scope)
+    if (most != kUnbounded) largest = std::max(largest, most);
+  const std::uint32_t size = std::min(bounds.k, largest > 1 ? largest : kUnbounded);
+  return size != kUnbounded ? size : std::max(bounds.unwind, 1U) - 1;
 }
 
-/// Tries a rival against the task at growing sizes, until a share of work is spent.
+/// Tries a rival against the task, until a share of work is spent.
 class Contest {
  public:
-  Contest(const Task& task, Work most) : task_(task), left_(most) {}
+  Contest(const Task& task, Work most) : task_(task), size_(size_of(task.bounds)), left_(most) {}
 
-  /// Extrapolates the last two ratios of the costs to the size of the task. Only a rising ratio is taken to go on.
+  /// True if the rival ends within the work, at the size of the task.
+  bool is_ended_by(const Task& rival) { return cost_of_trial(rival, left_).has_value(); }
+
+  /// Runs both at growing sizes, and extrapolates the last two ratios of their costs to the size of the task. A ratio that
+  /// rises is taken to rise exponentially. One that falls is taken to stay, except that a search for an invariant starts dear and
+  /// gains by a power of the size.
   bool is_won_by(const Task& rival) {
-    constexpr double kClearRatio = 0.67;
-    std::optional<double> ratio, trend;
-    std::uint32_t reached = 0;
-    for (std::uint32_t size = 0; size < size_of(task_.bounds); size += 1 + size / 4) {
-      const std::optional<double> own = cost_at(task_, size, left_ / 2);
-      if (!own) break;
-      const std::optional<double> other = cost_at(rival, size, left_);
-      if (!other) return false;
-      if (ratio) trend = std::pow(*other / *own / *ratio, 1.0 / (size - reached));
-      ratio = *other / *own;
-      reached = size;
+    constexpr double kClearRatio = 0.6;
+    std::optional<double> ratio, forecast;
+    for (std::uint32_t size = 0, last = 0; size < size_;
+         last = std::exchange(size, size + 1 + size / 4)) {
+      const std::optional<double> own = cost_of_trial(shrunk(task_, size), left_ / 2);
+      const std::optional<double> other = own ? cost_of_trial(shrunk(rival, size), left_) : own;
+      if (!other) return !own && forecast.value_or(1) < kClearRatio;
+      const std::optional<double> before = std::exchange(ratio, *other / *own);
+      if (!before) continue;
+      const double change = *ratio / *before;
+      const double exponential = static_cast<double>(size_ - size) / (size - last);
+      const double by_power =
+          std::log((size_ + 1.0) / (size + 1)) / std::log((size + 1.0) / (last + 1));
+      const double steps = change > 1 ? exponential : rival.searched_for ? by_power : 0;
+      forecast = *ratio * std::pow(change, steps);
     }
-    return ratio && trend &&
-           *ratio * std::pow(std::max(*trend, 1.0), size_of(task_.bounds) - reached) < kClearRatio;
+    return forecast.value_or(1) < kClearRatio;
   }
 
  private:
+  [[nodiscard]] Task shrunk(Task task, std::uint32_t size) const {
+    const auto shrink = [&](std::uint32_t& bound) {
+      if (bound == kUnbounded || bound == 0) return;
+      const std::uint64_t scaled = (std::uint64_t{bound} + 1) * (size + 1) / (size_ + 1);
+      bound = static_cast<std::uint32_t>(std::max<std::uint64_t>(scaled, 1) - 1);
+    };
+    shrink(task.bounds.k);
+    std::ranges::for_each(task.bounds.scope, shrink);
+    shrink(--task.bounds.unwind);
+    ++task.bounds.unwind;
+    return task;
+  }
+
   /// Returns nothing unless the run ends within the work.
-  std::optional<double> cost_at(Task task, std::uint32_t size, Work most) {
-    constexpr double kSetup = 5, kWorkOfCost = 10;
+  std::optional<double> cost_of_trial(Task task, Work most) {
+    constexpr double kSetup = 5;
+    constexpr Work kStepsOfWork = 4;
     if (most == 0) return std::nullopt;
-    if (task.bounds.k != kUnbounded) task.bounds.k = size;
-    task.bounds.unwind = static_cast<std::uint32_t>(std::max<std::uint64_t>(
-        std::uint64_t{task.bounds.unwind} * (size + 1) / (size_of(task_.bounds) + 1), 1));
     task.settings.budget.max_work = most;
-    const report::Tail tail = explored(task, {.first = 0}, {});
-    const RunCost cost = cost_of(tail.stats);
-    const double work = cost.numbers + kWorkOfCost * (cost.total() - cost.numbers);
-    left_ -= std::min(left_, tail.complete() ? static_cast<Work>(work) : most);
-    return tail.complete() ? std::optional(kSetup + cost.total()) : std::nullopt;
+    Desk desk(task);
+    explore::Hooks hooks;
+    hooks.keep = desk.keep();
+    hooks.on_path = [](std::uint64_t, const semantics::Config&) {};
+    const explore::Result result = desk.search(desk.budget(), hooks, {});
+    const Work work = desk.work(result.steps);
+    left_ -= std::min(left_, work);
+    if (result.stop != explore::Stop::finished) return std::nullopt;
+    report::Tail tail{.reasons = {}, .stats = costs_of(task.program(), desk.asked(), {})};
+    // Only the work has the steps of an invariant that is searched for.
+    tail.stats.steps = kStepsOfWork * (work - std::min(work, work_of(0, desk.asked())));
+    return kSetup + cost_of(tail).total();
   }
 
   const Task& task_;
+  std::uint32_t size_;
   Work left_;
 };
+
+bool is_faster(const Task& rival, const Task& task, const report::Tail& tail) {
+  constexpr double kMostWork = 1.5e6, kMicroseconds = 1e6;
+  // A unit of work takes about a tenth of a microsecond here. Only a run that the clock has stopped goes by the clock.
+  const double share = tail.stop == explore::Stop::timeout ? tail.stats.seconds * kMicroseconds
+                                                           : cost_of(tail).total() / 2;
+  const auto work = static_cast<Work>(std::min(share, kMostWork));
+  return Contest(task, work / 2).is_won_by(rival) || Contest(task, work).is_ended_by(rival);
+}
 
 /// Returns the task without the limits that its run may have reached. The trials get a moment beyond its deadline.
 Task for_trials(Task task) {
@@ -117,21 +167,17 @@ std::string hint_at_search(const Task& task, const report::Tail& tail) {
   if (!found || !found.value().searched_for) return {};
   Task rival = std::move(found).value();
   rival.deadline = task.deadline;
-  if (!is_cheaper(rival, task)) return {};
+  if (!is_faster(rival, task, tail)) return {};
   return "most paths of this run were excluded; --mode lazier# --invariant search follows only the "
          "paths that a valid input takes";
 }
 
 std::string hint_at_aliases(const Task& task, const report::Tail& tail, const RunCost& cost) {
-  constexpr double kLeastShare = 0.3, kMostWork = 3e6;
-  if (cost.aliases < kLeastShare * cost.total()) return {};
-  const auto is_faster = [&](const Task& rival) {
-    return Contest(task, static_cast<Work>(std::min(cost.total() / 2, kMostWork))).is_won_by(rival);
-  };
+  if (!cost.is_for_aliases()) return {};
   if (report::count_of(tail.stats.rules, "ceks/dispatch") > 0) {
     Task lazy = task;
     lazy.settings.mode = kLazierSharp;
-    if (is_faster(lazy))
+    if (is_faster(lazy, task, tail))
       return "much of this run went into aliases, and dispatch fixes the class of each object "
              "anyway; --mode lazier# forks on both, and needs no solver for them";
   }
@@ -139,7 +185,7 @@ std::string hint_at_aliases(const Task& task, const report::Tail& tail, const Ru
   if (task.bounds.k == kUnbounded || !task.bounds.scope.empty()) return {};
   Task any_depth = task;
   any_depth.bounds.k = kUnbounded;
-  if (!is_faster(any_depth)) return {};
+  if (!is_faster(any_depth, task, tail)) return {};
   return fmt::format(
       "much of this run went into aliases that only --k {} forces; --k none --unwind {} needs none "
       "of them, and covers inputs of any depth",
@@ -150,7 +196,7 @@ std::string hint_at_aliases(const Task& task, const report::Tail& tail, const Ru
 
 std::string advice_on_speed(const Task& task, const report::Tail& tail) {
   constexpr double kSlow = 300'000;
-  const RunCost cost = cost_of(tail.stats);
+  const RunCost cost = cost_of(tail);
   const bool is_limited = !tail.complete() && tail.stop != explore::Stop::interrupted;
   // No option makes arithmetic easier.
   if (task.input || (!is_limited && (!tail.complete() || cost.total() < kSlow)) ||
@@ -158,7 +204,8 @@ std::string advice_on_speed(const Task& task, const report::Tail& tail) {
     return {};
   const Task tried = for_trials(task);
   std::string hint = hint_at_search(tried, tail);
-  if (hint.empty() && tail.stop != explore::Stop::max_paths) hint = hint_at_aliases(tried, tail, cost);
+  if (hint.empty() && tail.stop != explore::Stop::max_paths)
+    hint = hint_at_aliases(tried, tail, cost);
   return hint.empty() ? "" : "heapsum: hint: " + hint + '\n';
 }
 

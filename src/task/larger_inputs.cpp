@@ -67,7 +67,8 @@ LargerInputs::Found LargerInputs::bound_of(const Config& ended) {
     if (!arrays_) arrays_ = std::make_unique<LongerArrays>(machine_);
     found = unless_refuted(arrays_->take(ended), longest(task_.bounds));
   }
-  if (!is_certain(found) && !ended.heaps_left_out.is_false()) keep_surer(found, heap_bound_of(ended));
+  if (!is_certain(found) && !ended.heaps_left_out.is_false())
+    keep_surer(found, heap_bound_of(ended));
   if (found && ended.is_unsure()) found->is_certain = false;
   return found;
 }
@@ -109,10 +110,10 @@ LargerInputs::Found LargerInputs::heap_bound_of(const guard::Trace& trace) const
   for (const auto scope : std::vector(oracle.view().signature.scopes)) {
     if (is_certain(found)) break;
     if (const Answer answer = oracle.admits_larger(trace, scope); answer != Answer::unsat)
-      keep_surer(found, BindingBound{fmt::format("--scope {}={}",
-                                                 source_->class_name(syntax::ClassId(scope.of)),
-                                                 scope.most),
-                                     answer == Answer::sat});
+      keep_surer(found, BindingBound{
+                            fmt::format("--scope {}={}",
+                                        source_->class_name(syntax::ClassId(scope.of)), scope.most),
+                            answer == Answer::sat});
   }
   oracle.set_reporting(false);
   return found;

@@ -55,7 +55,8 @@ Answer LongerArrays::take(const semantics::Config& ended) {
   return all;
 }
 
-std::vector<LongerArrays::InputArray> LongerArrays::listed_arrays(const semantics::Config& c) const {
+std::vector<LongerArrays::InputArray> LongerArrays::listed_arrays(
+    const semantics::Config& c) const {
   std::vector<InputArray> all;
   for (std::size_t i = 0; i < c.heap.input_count(); ++i)
     if (const semantics::Object& object = c.heap[semantics::Location::input(i)];
@@ -79,7 +80,8 @@ std::vector<LongerArrays::InputArray> LongerArrays::traced_arrays(guard::Trace t
         by_term.try_emplace(t, InputArray{syntax::ClassId(kind.of)});
   }
   for (const guard::Symbol* read : view.numbers) {
-    if (read->form != guard::Symbol::Form::read || read->place.access->slot != syntax::kLength.value ||
+    if (read->form != guard::Symbol::Form::read ||
+        read->place.access->slot != syntax::kLength.value ||
         !syntax::has_length(machine_.program(), syntax::ClassId(read->place.access->owner)))
       continue;
     if (const auto array = by_term.find(oracle.representative(trace, read->place.base));
@@ -118,7 +120,8 @@ Answer LongerArrays::may_be_longer(const InputArray& array, std::vector<Formula>
   Formula goal = terms_.both(terms_.less_equal(NumberTerm{}, length),
                              !semantics::is_admitted_length(machine_.program(), terms_,
                                                             machine_.bounds(), array.of, length));
-  for (const NumberTerm other : array.lengths) goal = terms_.both(goal, terms_.equal(length, other));
+  for (const NumberTerm other : array.lengths)
+    goal = terms_.both(goal, terms_.equal(length, other));
   if (goal.is_false()) return Answer::unsat;
   std::vector<Formula> query{goal};
   Nodes connected = support_of(goal).symbols;

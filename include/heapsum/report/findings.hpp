@@ -229,7 +229,7 @@ struct PathFinding {
   std::optional<PathLog> log{};
   /// The access paths in its texts that end in a private field of the JDK, such as "this.map.table".
   std::vector<std::string> library_fields{};
-  std::optional<PathExample> example{};  // with Formulas::illustrated
+  std::optional<PathExample> example{};       // with Formulas::illustrated
   std::optional<BindingBound> left_out_by{};  // after task::LargerInputs::mark
 };
 

@@ -13,7 +13,7 @@ namespace heapsum::task {
 std::string note_on_scope(const Task& task);
 
 /// Names faster options for a run that was slow or that a limit stopped. They must avoid the work that took most of the run,
-/// and must win a brief trial at smaller bounds.
+/// and must win a brief trial.
 std::string advice_on_speed(const Task& task, const report::Tail& tail);
 
 }  // namespace heapsum::task

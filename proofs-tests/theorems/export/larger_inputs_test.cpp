@@ -75,8 +75,8 @@ void expect_right_marks(const std::string& text, const task::Settings& settings,
     const bool has_flag = path.heaps_left_out;
     larger.mark(c, path);
     const Exceeded& truth = exceeded.at(flow_of(c));
-    SCOPED_TRACE(fmt::format("path {} at --k {} --unwind {} of\n{}", i + 1, bounds.k, bounds.unwind,
-                             text));
+    SCOPED_TRACE(
+        fmt::format("path {} at --k {} --unwind {} of\n{}", i + 1, bounds.k, bounds.unwind, text));
     EXPECT_TRUE(path.heaps_left_out || truth.empty()) << *truth.begin();
     if (has_flag && !path.heaps_left_out) ++tally["marks that the tests refute"];
     if (!path.left_out_by) continue;

@@ -246,7 +246,8 @@ int explore(const task::Task& task, const options::Run& options,
     return complain(failures, kUsage);
   sink.end(tail);
   if (!finish_all(reports)) return kUsage;
-  fmt::print(stderr, "{}{}", task::advice_on_speed(task, tail), advice_on_size(options, tail, sink.bytes()));
+  fmt::print(stderr, "{}{}", task::advice_on_speed(task, tail),
+             advice_on_size(options, tail, sink.bytes()));
   return interrupting_signal() == 0 ? kDone : kSignal + interrupting_signal();
 }
 

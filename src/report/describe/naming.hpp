@@ -120,7 +120,8 @@ class Naming {
   std::optional<PathLog::Write> assignment(std::uint32_t w, const semantics::AccessPathPtr& place,
                                            const semantics::Value& v);
   /// The same without a number.
-  std::optional<Equation> sides_of(const semantics::AccessPathPtr& place, const semantics::Value& v);
+  std::optional<Equation> sides_of(const semantics::AccessPathPtr& place,
+                                   const semantics::Value& v);
   /// Counts the writes with a number, up to write `w` of the log.
   [[nodiscard]] std::uint32_t writes_up_to(std::uint32_t w) const;
   [[nodiscard]] std::string value(const semantics::Value& v) const;

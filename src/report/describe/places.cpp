@@ -61,7 +61,8 @@ const syntax::Invoke* assumed_call(const syntax::Program& program, ExprId at) {
   const auto* assume = as<syntax::Assume>(program, at);
   if (assume == nullptr || std::ranges::count(program.assumptions, at) == 0) return nullptr;
   const auto* unless_null = as<syntax::Or>(program, assume->condition);
-  return as<syntax::Invoke>(program, unless_null != nullptr ? unless_null->right : assume->condition);
+  return as<syntax::Invoke>(program,
+                            unless_null != nullptr ? unless_null->right : assume->condition);
 }
 
 /// The source has no such `assume`, so the option stands for it, at the assumed method.
@@ -72,7 +73,8 @@ std::optional<PlaceInSource> place_of_assumption(const FrontEnd& source, ExprId 
   const syntax::Method& method = program[call->target];
   std::string text = fmt::format("--assume-method {}.{}", source.class_name(method.owner),
                                  source.method_name(call->target));
-  if (const auto* on = as<syntax::Variable>(program, call->object); on != nullptr && !call->of_class)
+  if (const auto* on = as<syntax::Variable>(program, call->object);
+      on != nullptr && !call->of_class)
     text += " for " + source.variable_name(on->name);
   return located(program, method.body, {std::move(text)});
 }

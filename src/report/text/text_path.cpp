@@ -201,8 +201,7 @@ std::string example_text(const PathExample& example, const TextStyle& style, con
   Block after("final", ink, out);
   const bool is_unchanged = example.before.objects == example.after.objects &&
                             example.before.statics == example.after.statics;
-  after.line(is_unchanged ? "the heap of that input is unchanged"
-                          : "the heap that it leaves");
+  after.line(is_unchanged ? "the heap of that input is unchanged" : "the heap that it leaves");
   if (example.after.roots.size() > example.before.roots.size())
     write_root(example.after.roots.back(), style, after);
   if (!is_unchanged) write_heap(example.after, after);
@@ -307,9 +306,9 @@ void write_writes(Block& block, const PathLog& log) {
   for (const auto& [after, by, assignment] : log.overwritten) {
     write_lines(block, writes.subspan(done, after - done));
     done = after;
-    block.lines(fmt::format("- {} := {}  (overwritten by write {})", assignment.left,
-                            assignment.right, by),
-                4);
+    block.lines(
+        fmt::format("- {} := {}  (overwritten by write {})", assignment.left, assignment.right, by),
+        4);
   }
   write_lines(block, writes.subspan(done));
 }

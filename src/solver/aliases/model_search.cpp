@@ -96,8 +96,9 @@ Split ModelSearch::split_of_references(Closure& c, const Goal& goal, const Advic
   Splits of_closure(ws_, c, end_);
   if (goal.beyond != Goal::Beyond::nothing) {
     if (const Split split = of_closure.of_definition(goal.term)) return split;
-    if (const Split split = goal.beyond == Goal::Beyond::k ? overflow_.of_depth(c)
-                                                           : overflow_.of_scope(c, goal.scope, goal.term))
+    if (const Split split = goal.beyond == Goal::Beyond::k
+                                ? overflow_.of_depth(c)
+                                : overflow_.of_scope(c, goal.scope, goal.term))
       return split;
   }
   for (std::size_t i = advice.hard.size(); i-- > 0;) {

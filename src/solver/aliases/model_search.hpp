@@ -38,7 +38,8 @@ struct Outcome {
 struct Advice {
   const Closure* like = nullptr;  // a model of the path
   std::vector<Split> hard{};      // the hardest last
-  std::uint64_t splits_left = ~std::uint64_t{0};  // unlike work, they do not depend on earlier queries
+  std::uint64_t splits_left =
+      ~std::uint64_t{0};  // unlike work, they do not depend on earlier queries
 };
 
 /// Each function leaves the closure and the view as they were.

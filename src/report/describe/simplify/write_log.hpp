@@ -19,7 +19,7 @@ class WriteLog {
     std::uint32_t before = 0;  // the write to the same field of any object
     std::size_t events = 0;    // so many came before it
     bool is_hidden = false;
-    std::uint32_t hidden_by = 0;  // 0 also if the later write restored the old content
+    std::uint32_t hidden_by = 0;              // 0 also if the later write restored the old content
     guard::TermId holder = guard::kNullTerm;  // the reference through which the program wrote
   };
   /// A read is of the present state, unless it is conditional or serves the picture of the heap.
