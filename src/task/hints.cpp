@@ -73,8 +73,7 @@ class Contest {
   bool is_ended_by(const Task& rival) { return cost_of_trial(rival, left_).has_value(); }
 
   /// Runs both at growing sizes, and extrapolates the last two ratios of their costs to the size of the task. A ratio that
-  /// rises is taken to rise exponentially. One that falls is taken to stay, except that a search for an invariant starts dear and
-  /// gains by a power of the size.
+  /// rises is taken to go on rising, and one that falls to stay.
   bool is_won_by(const Task& rival) {
     constexpr double kClearRatio = 0.6;
     std::optional<double> ratio, forecast;
@@ -85,12 +84,8 @@ class Contest {
       if (!other) return !own && forecast.value_or(1) < kClearRatio;
       const std::optional<double> before = std::exchange(ratio, *other / *own);
       if (!before) continue;
-      const double change = *ratio / *before;
-      const double exponential = static_cast<double>(size_ - size) / (size - last);
-      const double by_power =
-          std::log((size_ + 1.0) / (size + 1)) / std::log((size + 1.0) / (last + 1));
-      const double steps = change > 1 ? exponential : rival.searched_for ? by_power : 0;
-      forecast = *ratio * std::pow(change, steps);
+      const double steps = static_cast<double>(size_ - size) / (size - last);
+      forecast = *ratio * std::pow(std::max(*ratio / *before, 1.0), steps);
     }
     return forecast.value_or(1) < kClearRatio;
   }

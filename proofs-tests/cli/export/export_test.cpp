@@ -43,7 +43,9 @@ TEST(Conditions, KeepATestThatOnlyTheBoundDecided) {
       "1 else 2)))))) (N m))");
   const ToolRun run = heapsum({"run", program.name(), "--k", "0", "--path", "2"});
   EXPECT_TRUE(says(run, "this.next = this")) << run.out;
-  EXPECT_TRUE(says(run, "larger inputs are left out")) << run.out;
+  // A larger input fails that test, so only the totals name the bound.
+  EXPECT_FALSE(says(run, "left out of this path")) << run.out;
+  EXPECT_TRUE(says(run, "--k 0 left larger input heaps out")) << run.out;
 }
 
 TEST(Conditions, HaveBracketsAroundADisjunctionInDot) {

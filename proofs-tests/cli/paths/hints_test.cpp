@@ -73,14 +73,28 @@ TEST(Hints, AnyDepthIsNotNamedWhereItMultipliesThePaths) {
 }
 
 TEST(Hints, TheSearchEndsARunWhosePathsTheInvariantExcludes) {
-  const std::string program =
-      "examples/invariants/DoublyLinked.java --entry remove --assume-method repOK --scope '*=0' "
-      "--scope Node=180 --unwind 190";
-  constexpr std::uint64_t kWork = 20'000'000;
-  const ToolRun slow = limited(program, "--mode lazy", kWork);
+  const ScratchFile file(R"(
+      (((class Node ([Node left] [Node right] [bool seen :ghost]) ())
+        (class Tree ([Node root])
+          ((bool is-tree [Node n]
+             ((n = null) or (and (not (n $ seen)) (n $ seen := true)
+                                 (this @ is-tree (n $ left)) (this @ is-tree (n $ right)))))
+           (bool ok (this @ is-tree (this $ root)))
+           (bool is-empty ((this $ root) = null)))))
+       (Tree is-empty)))");
+  const std::string program = file.name() + " --assume-method Tree.ok --k 6";
+  constexpr std::uint64_t kWork = 1'000'000;
+  const ToolRun slow = limited(program, "", kWork);
   EXPECT_TRUE(says(slow, "INCOMPLETE"));
   ASSERT_EQ(hinted(slow), "--mode lazier# --invariant search ");
   EXPECT_FALSE(says(limited(program, hinted(slow), kWork), "INCOMPLETE"));
+}
+
+TEST(Hints, TheSearchIsNotNamedWhereItTakesLonger) {
+  const ToolRun slow = limited("examples/lists/acyclic.javalite",
+                               "--assume-method List.ends --k 60 --mode lazy", 3'000'000);
+  EXPECT_TRUE(says(slow, "INCOMPLETE"));
+  EXPECT_EQ(slow.err, "");
 }
 
 }  // namespace

@@ -71,7 +71,7 @@ TEST(AnyDepth, AFiniteScopeStillGivesTheDefaultOfUnwind) {
 TEST(AnyDepth, IsHintedAtOnlyWhereTheCasesAtTheBoundMadeARunSlow) {
   const auto run = [](const char* k, const char* unwind) {
     return heapsum({"run", "proofs-tests/bench/textbook/bst-insert.javalite", "--k", k, "--unwind",
-                    unwind, "-q", "--max-work", "3000000"});
+                    unwind, "-q", "--max-work", "6000000"});
   };
   const ToolRun slow = run("16", "17");
   EXPECT_NE(slow.err.find("only --k 16 forces; --k none"), std::string::npos) << slow.err;

@@ -52,7 +52,7 @@ TEST(BashCompletion, OffersTheWordsThatAnOptionTakes) {
   EXPECT_EQ(offered({"run", "--mode", "="}),
             (Words{"concrete", "lazy", "lazier", "lazier#", "summary"}));
   EXPECT_EQ(offered({"check", "--report", "s"}), Words{"sarif"});
-  EXPECT_EQ(offered({"run", "--paths", "f"}), Words{"first"});
+  EXPECT_EQ(offered({"run", "--paths", "f"}), (Words{"first", "failing"}));
   EXPECT_EQ(offered({"check", "--k", ""}), (Words{"none", "auto"}));
   EXPECT_EQ(offered({"run", "--k", ""}), Words{"none"});
   EXPECT_EQ(offered({"run", "--unwind", ""}), Words{});
