@@ -40,6 +40,7 @@ class Certifier::Checks {
     at_ = {.path = ++counts_.paths};
     known_ = {kTrue};
     flow_ = 0;
+    bounds_.clear();
     StatedPath stated(words_, claim);
     Replay replay = replayed(claim.ended, stated);
     std::span<const StatedPath::Test> tests = stated.tests();
@@ -47,7 +48,9 @@ class Certifier::Checks {
       at_.where = premise.where;
       check_premise(premise, claim.ended);
       if (premise.role == Premise::Role::fork) tests = after_fork(premise.holds, tests, stated);
-      assume(premise.holds);
+      const bool is_decision =
+          premise.role == Premise::Role::fork || premise.role == Premise::Role::forced;
+      is_decision ? assume(premise.holds) : assume_bound(premise.holds);
     }
     at_.where = replay.last;
     // Such a path says that the bounds leave no value for a reference.
@@ -67,11 +70,7 @@ class Certifier::Checks {
     if (witness.value(stated.bounds()) != kTrue) throw flaw(Flaw::Kind::condition, input);
     if (!witness.runs_as(claim.ended, result)) throw flaw(Flaw::Kind::concrete_run, input);
     ++counts_.witnesses;
-    if (!queries_.is_written()) return;
-    queries_.write_path(at_.prefix, {at_.path, word(claim.ended.outcome().kind), stated.all_tests(),
-                                     stated.bounds(), result, stated.writes(),
-                                     report::to_json(report::describe(words_.program, input)),
-                                     [&](Term t) { return witness.value(t); }});
+    if (queries_.script() != nullptr) write_path(claim, stated, replay, input);
   }
 
   /// The sides of a path that was not checked to its end would seem lost.
@@ -87,7 +86,9 @@ class Certifier::Checks {
   }
 
   void close() {
-    if (!is_covered_ || has_skipped_ || has_flaw_) queries_.write_failure();
+    Script* script = queries_.script();
+    if (script == nullptr) return;
+    is_covered_ && !has_skipped_ && !has_flaw_ ? script->write_end() : script->write_failure();
   }
 
  private:
@@ -130,6 +131,32 @@ class Certifier::Checks {
 
   void assume(Term formula) {
     if (known_.insert(formula).second) at_.prefix = queries_.extended(at_.prefix, formula);
+  }
+
+  void assume_bound(Term formula) {
+    const Prefix before = at_.prefix;
+    assume(formula);
+    if (at_.prefix == before) return;
+    bounds_.push_back(formula);
+    if (Script* script = queries_.script()) script->note_bound(at_.prefix);
+  }
+
+  void write_path(const Claim& claim, StatedPath& stated, Replay& replay,
+                  const semantics::InputHeap& input) {
+    const std::string name = "path " + std::to_string(at_.path);
+    PathEntry entry{.number = at_.path,
+                    .outcome = word(claim.ended.outcome().kind),
+                    .premises = at_.prefix,
+                    .condition = terms_.named(name + " condition", stated.all_tests()),
+                    .bounds = terms_.named(name + " bounds", terms_.all(bounds_)),
+                    .effects = stated.has_named_final_heap(replay.heap, name),
+                    .witness = input,
+                    .witness_text = report::to_json(report::describe(words_.program, input))};
+    if (const std::optional<Term> result = stated.result(); result && replay.result) {
+      entry.result = terms_.named(name + " result", *result);
+      entry.effects.insert(entry.effects.begin(), terms_.same(*entry.result, *replay.result));
+    }
+    queries_.script()->write_path(std::move(entry));
   }
 
   /// Later queries get the claim as a lemma.
@@ -214,6 +241,7 @@ class Certifier::Checks {
   Position at_;
   Prefix flow_ = 0;
   std::unordered_set<Term> known_;  // the formulas of the prefix
+  std::vector<Term> bounds_;        // those that restrict the input, and are no decision
 };
 
 Certifier::Certifier(const syntax::Program& program, const semantics::Bounds& bounds,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "stated_path.hpp"
 
+#include <fmt/format.h>
+
 #include <heapsum/semantics/deferred.hpp>
 
 namespace heapsum::certify {
@@ -75,12 +77,22 @@ std::optional<Term> StatedPath::result() {
   return graph_.result ? std::optional(term(*graph_.result)) : std::nullopt;
 }
 
-std::vector<PathEntry::Write> StatedPath::writes() {
-  std::vector<PathEntry::Write> all;
-  for (const auto& [field, stores] : stores_)
-    for (const auto& [name, write, exists] : stores)
-      all.push_back({term(write.cell), term(write.value), term(exists)});
-  return all;
+StatedPath::Entry StatedPath::entry_of(const report::smt::Store& store) {
+  const Entry plain{term(graph_.nodes[store.write.cell].operands[0]), term(store.exists),
+                    term(store.write.value)};
+  if (path_.empty()) return plain;
+  if (const auto known = named_.find(&store); known != named_.end()) return known->second;
+  const auto named = [&, number = named_.size() + 1](std::string_view role, Term t) {
+    return terms_.named(fmt::format("{} {} {}", path_, role, number), t);
+  };
+  const Entry entry{named("holder", plain.holder),
+                    plain.guard == kTrue ? kTrue : named("guard", plain.guard),
+                    named("value", plain.value)};
+  Node of_holder = terms_[term(store.write.cell)];
+  of_holder.operands = {entry.holder};
+  cells_.push_back(
+      terms_.same(named("cell", term(store.write.cell)), terms_.verbatim(std::move(of_holder))));
+  return named_.emplace(&store, entry).first->second;
 }
 
 Term StatedPath::agrees(WriteLog& heap, Term holder, ClassId of, FieldSlot slot) {
@@ -89,11 +101,11 @@ Term StatedPath::agrees(WriteLog& heap, Term holder, ClassId of, FieldSlot slot)
   const Term at_entry = words_.cell(holder, of, slot);
   std::vector<Term> cases;
   if (const auto found = stores_.find(words_.field_of(terms_[at_entry])); found != stores_.end())
-    for (const auto& [name, write, exists] : found->second)
+    for (const report::smt::Store& store : found->second) {
+      const Entry entry = entry_of(store);
       cases.insert(cases.end(),
-                   {terms_.all({terms_.same(holder, term(graph_.nodes[write.cell].operands[0])),
-                                term(exists)}),
-                    term(write.value)});
+                   {terms_.all({terms_.same(holder, entry.holder), entry.guard}), entry.value});
+    }
   cases.push_back(at_entry);
   const Term stated = terms_.cases(cases);
   if (terms_[at_entry].kind == Kind::field)
@@ -144,6 +156,14 @@ std::vector<Term> StatedPath::has_final_heap(WriteLog& heap) {
   }
   for (const report::PathGraph::Object& object : graph_.objects)
     if (!object.is_input) claims.push_back(agrees_on_allocated(heap, object));
+  return claims;
+}
+
+std::vector<Term> StatedPath::has_named_final_heap(WriteLog& heap, const std::string& path) {
+  path_ = path;
+  std::vector<Term> claims = has_final_heap(heap);
+  path_.clear();
+  claims.insert(claims.begin(), cells_.begin(), cells_.end());
   return claims;
 }
 

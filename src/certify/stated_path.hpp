@@ -5,7 +5,6 @@
 #include <heapsum/certify/certifier.hpp>
 #include <heapsum/report/smt_terms.hpp>
 
-#include "queries/script.hpp"
 #include "reference/write_log.hpp"
 
 namespace heapsum::certify {
@@ -23,12 +22,17 @@ class StatedPath {
   Term all_tests() { return term(graph_.tests); }
   Term bounds() { return term(graph_.bounds); }
   std::optional<Term> result();
-  /// The stated final heap. The first write to a cell whose guard holds gives its value.
-  std::vector<PathEntry::Write> writes();
   /// Returns formulas which say together that the stated final heap is this one.
   std::vector<Term> has_final_heap(WriteLog& heap);
+  /// The same about the names of its entries, which begin with `path`. The first entry for a cell whose guard holds gives its value.
+  std::vector<Term> has_named_final_heap(WriteLog& heap, const std::string& path);
 
  private:
+  struct Entry {
+    Term holder, guard, value;
+  };
+
+  Entry entry_of(const report::smt::Store& store);
   Term term(report::PathGraph::Index root);
   Term translated(Node node);
   void list_tests(const semantics::Config& ended);
@@ -41,6 +45,9 @@ class StatedPath {
   std::vector<Term> translated_;
   std::vector<Test> tests_;
   std::map<std::pair<ClassId, FieldSlot>, std::vector<report::smt::Store>> stores_;
+  std::string path_;  // while the entries get names
+  std::map<const report::smt::Store*, Entry> named_;
+  std::vector<Term> cells_;  // each says that a named cell is the field of its holder
 };
 
 }  // namespace heapsum::certify

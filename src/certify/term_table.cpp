@@ -26,7 +26,8 @@ Term TermTable::verbatim(Node node) {
   for (const Term operand : node.operands) hash = (hash ^ operand) * kPrime;
   for (auto [at, end] = by_hash_.equal_range(hash); at != end; ++at)
     if (nodes_[at->second] == node) return at->second;
-  bool is_new = node.kind == Kind::object && node.owner == kAllocatedObject;
+  bool is_new = (node.kind == Kind::object && node.owner == kAllocatedObject) ||
+                (is_stated_name(node) && node.sort == Sort::reference);
   if (node.kind == Kind::cases)
     for (const Term operand : node.operands) is_new = is_new || may_be_allocated_[operand];
   may_be_allocated_.push_back(is_new);
@@ -58,6 +59,14 @@ Term TermTable::simplified(Node node) {
     case Kind::element: break;
   }
   return verbatim(std::move(node));
+}
+
+Term TermTable::named(std::string name, Term t) {
+  return verbatim({.kind = Kind::parameter,
+                   .operands = {t},
+                   .sort = nodes_[t].sort,
+                   .type = width(t),
+                   .name = std::move(name)});
 }
 
 Term TermTable::negation(Term a) {

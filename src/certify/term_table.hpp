@@ -25,9 +25,13 @@ struct Undecided : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+/// A name under which the written certificate states its operand. Only that file has such terms.
+inline bool is_stated_name(const Node& n) { return n.kind == Kind::parameter && !n.operands.empty(); }
+
 /// A parameter, or a cell of the heap at entry.
 inline bool is_unknown(const Node& n) {
-  return n.kind == Kind::parameter || n.kind == Kind::field || n.kind == Kind::element;
+  return (n.kind == Kind::parameter && !is_stated_name(n)) || n.kind == Kind::field ||
+         n.kind == Kind::element;
 }
 
 /// Visits the nodes from the root down that are not done, operands first. A visit must make its node done.
@@ -54,6 +58,8 @@ class TermTable {
   Term verbatim(Node node);
   /// Adds the node through the functions below.
   Term simplified(Node node);
+  /// No law looks through the name, so a claim about it stays one if somebody edits its definition.
+  Term named(std::string name, Term t);
 
   Term negation(Term a);
   Term all(std::vector<Term> parts);

@@ -109,7 +109,7 @@ Term Vocabulary::axiom_of_object(Term t) {
 Term Vocabulary::axiom(Term t) {
   const Node& n = terms[t];
   if (t == kNull || n.kind == Kind::object) return axiom_of_object(t);
-  if (n.kind == Kind::parameter) {
+  if (n.kind == Kind::parameter && !is_stated_name(n)) {
     for (const syntax::Parameter& p : program[program.entry].parameters)
       if (p.name == n.name) return is_of_type(t, p.type.resolved);
     return terms.negation(terms.allocation_mark(t));

@@ -49,6 +49,32 @@ void add_series(CLI::App& command, diff::Series& into) {
       "FILE");
 }
 
+std::string shell_word(const std::string& word) {
+  const auto is_plain = [](unsigned char c) {
+    return std::isalnum(c) != 0 || std::string_view("+,-./:=@_").find(static_cast<char>(c)) != std::string_view::npos;
+  };
+  if (!word.empty() && std::ranges::all_of(word, is_plain)) return word;
+  std::string text = "'";
+  for (const char c : word) text += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return text + "'";
+}
+
+/// Returns the command line without the options that change no byte of a certificate.
+std::string repeating_command(const CLI::App& command) {
+  constexpr auto kOmitted = std::to_array<std::string_view>(
+      {"--certificate", "--certify", "--color", "--format", "--jobs", "--output", "--progress",
+       "--quiet", "--report"});
+  std::string line = "heapsum diff";
+  for (const CLI::Option* option : command.get_options()) {
+    if (option->empty() || std::ranges::count(kOmitted, option->get_name()) > 0) continue;
+    const bool is_flag = option->get_items_expected_max() == 0;
+    if (is_flag) line += ' ' + option->get_name();
+    for (const std::string& value : is_flag ? CLI::results_t{} : option->results())
+      line += (option->get_positional() ? " " : ' ' + option->get_name() + ' ') + shell_word(value);
+  }
+  return line;
+}
+
 void settle_series(const CLI::App& command, Diff& into) {
   const auto refuse = [&](std::initializer_list<const char*> names, const char* why) {
     for (const char* name : names)
@@ -61,6 +87,7 @@ void settle_series(const CLI::App& command, Diff& into) {
       throw CLI::ValidationError(
           fmt::format("--certificate: a report goes to {} already", into.certificate));
     into.how.certifies = true;
+    into.how.command = repeating_command(command);
   }
   if (into.how.certifies)
     refuse({"--left", "--right", "--sample"}, "and --certify exclude each other");

@@ -95,6 +95,33 @@ TEST(Certify, RejectsThePublishedRuleWithAnInput) {
       checked(program.name() + " --published-rule", 10).at("disagreement").contains("heap"));
 }
 
+/// The program fails unless the running sum of the list's numbers equals its stored total.
+std::string summing_program(const std::string& type, const std::string& range, const std::string& summand) {
+  return fmt::format(R"(
+      (((class Item ([{0} n] [Item next] [bool seen :ghost]) ())
+        (class Bag ([{0} total] [Item first])
+          ((Item find [{0} at] (var Item c := (this $ first) in (var {0} left := (this $ total) in (begin
+             (while (c != null) (begin
+               (assume (and (not (c $ seen)) (c $ seen := true) {1}))
+               (left := (left - {2})) (c := (c $ next))))
+             (assume (and (left = (at - at)) (left <= at) (at < (this $ total))))
+             (c := (this $ first))
+             (while (at >= {2}) (begin (at := (at - {2})) (c := (c $ next))))
+             c)))))))
+       (Bag find)))",
+                     type, range, summand);
+}
+
+TEST(Certify, DecidesSumsOfBoundedNumbers) {
+  for (const std::string& text :
+       {summing_program("int", "((c $ n) > 0) ((c $ n) < 1000)", "(c $ n)"),
+        summing_program("int", "((c $ n) > 0) ((c $ n) < 1000)", "(3 * (c $ n))"),
+        summing_program("long", "((c $ n) > 0L) ((c $ n) < 100000L)", "(c $ n)")}) {
+    const ScratchFile program(text);
+    EXPECT_GT(certificate_of(program.name() + " --k 6").at("refuted"), 6) << text;
+  }
+}
+
 TEST(Certify, IsInconclusiveAfterACutOrALimit) {
   EXPECT_TRUE(ends(shell("heapsum diff --certify " + kContains), 5, "hint: with --accept unwind,"));
   EXPECT_TRUE(ends(shell("heapsum diff --certify --k 9 --max-work 2000 " + kContains + kAcceptAll),
@@ -147,8 +174,8 @@ TEST(Certificate, GetsOnlyUnsatFromTwoSolvers) {
         "examples/java/SortedList.java --entry insert"}) {
     const ScratchFile file("", ".smt2");
     const json counts = certificate_of(fmt::format("{} --certificate {}", program, file.name()));
-    const auto queries =
-        counts.at("refuted").get<std::size_t>() + counts.at("paths").get<std::size_t>();
+    const std::size_t queries = std::stoul(shell("grep -c '^(check-sat)' " + file.name()).out);
+    EXPECT_GT(queries, 3 * counts.at("paths").get<std::size_t>());
     for (const char* solver : {"z3 ", "cvc5 --incremental "}) {
       const ToolRun run = shell(solver + file.name());
       EXPECT_EQ(run.exit_code, 0) << solver << program;

@@ -24,16 +24,16 @@ report::DiffFindings::Disagreement disagreement_of(const task::Task& task,
 }
 
 /// Says which program and options a certificate is about. Lowered Java has no text of its own, so it is printed.
-std::string subject_of(const task::Task& task) {
+std::string subject_of(const task::Task& task, const std::string& command) {
   const syntax::Program& program = task.program();
   const bool is_lowered = program.is_from_class_files();
   std::string digest;
   for (const char byte :
        cluster::digest_of(is_lowered ? syntax::print(program) : std::string(program.source.text())))
     digest += fmt::format("{:02x}", static_cast<unsigned char>(byte));
-  return fmt::format("file {}\nsha256{} {}\noptions {}\nheapsum {}", task.target.file,
+  return fmt::format("file {}\nsha256{} {}\noptions {}\nheapsum {}\ncommand {}", task.target.file,
                      is_lowered ? " of the lowered program" : "", digest,
-                     report::bounds_of_diff(task::shown_options(task)), task::tool_version());
+                     report::bounds_of_diff(task::shown_options(task)), task::tool_version(), command);
 }
 
 }  // namespace
@@ -47,7 +47,7 @@ Walked certified(const task::Task& task, const Settings& settings) {
       task.program(), task.bounds,
       {task.settings.budget.until(task.deadline),
        std::clamp<task::Work>(most.value_or(of_query), 1, of_query), most, settings.certificate,
-       settings.certificate != nullptr ? subject_of(task) : ""});
+       settings.certificate != nullptr ? subject_of(task, settings.command) : ""});
   const certify::Counts& counts = certifier.counts();
   if (most)
     budget.is_out_of_work = [&, most = *most](std::uint64_t steps) {

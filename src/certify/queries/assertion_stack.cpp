@@ -12,8 +12,7 @@ void AssertionStack::move_to(std::span<const Term> formulas) {
     ++kept;
   if (kept < scopes_.size()) {
     pop(scopes_.size() - kept);
-    for (; defined_.size() > scopes_[kept].second; defined_.pop_back())
-      is_defined_[defined_.back()] = false;
+    forget_terms_from(scopes_[kept].second);
     scopes_.resize(kept);
   }
   for (const Term formula : formulas.subspan(kept)) {
@@ -23,6 +22,20 @@ void AssertionStack::move_to(std::span<const Term> formulas) {
     assume(formula);
     scopes_.back().first = formula;
   }
+}
+
+void AssertionStack::forget_terms_from(std::size_t count) {
+  for (; defined_.size() > count; defined_.pop_back()) is_defined_[defined_.back()] = false;
+}
+
+std::size_t AssertionStack::begin_scope() {
+  push();
+  return defined_.size();
+}
+
+void AssertionStack::end_scope(std::size_t begun) {
+  pop(1);
+  forget_terms_from(begun);
 }
 
 void AssertionStack::introduce(Term root) {

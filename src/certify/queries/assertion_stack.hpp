@@ -17,6 +17,9 @@ class AssertionStack {
  protected:
   /// Makes these formulas the asserted ones.
   void move_to(std::span<const Term> formulas);
+  /// Opens a scope without a formula. It must end before the next `move_to`, with the number that this returns.
+  std::size_t begin_scope();
+  void end_scope(std::size_t begun);
   /// Defines a term in the newest scope, unless an open one has it.
   void introduce(Term root);
   [[nodiscard]] Vocabulary& words() const { return words_; }
@@ -30,6 +33,7 @@ class AssertionStack {
   virtual void add(Term formula) = 0;
   /// Gets the formula of the newest scope.
   virtual void assume(Term formula) { add(formula); }
+  void forget_terms_from(std::size_t count);
 
   Vocabulary& words_;
   std::vector<std::pair<Term, std::size_t>>

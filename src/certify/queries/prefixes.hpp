@@ -19,6 +19,10 @@ class Prefixes {
     return at->second;
   }
 
+  [[nodiscard]] Prefix size() const { return static_cast<Prefix>(links_.size()); }
+  [[nodiscard]] Prefix parent(Prefix p) const { return links_[p].first; }
+  [[nodiscard]] Term last(Prefix p) const { return links_[p].second; }
+
   [[nodiscard]] std::vector<Term> formulas(Prefix p) const {
     std::vector<Term> all;
     for (; p != 0; p = links_[p].first) all.push_back(links_[p].second);

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "queries/queries.hpp"
 
+#include <algorithm>
+
+#include "queries/linear_integers.hpp"
+
 namespace heapsum::certify {
 namespace {
 
@@ -14,7 +18,7 @@ struct NoAnswer : Undecided {
 Queries::Queries(Vocabulary& words, const Options& options, Counts& counts)
     : words_(words), options_(options), counts_(counts) {
   if (options.certificate != nullptr)
-    script_ = std::make_unique<Script>(words, *options.certificate, options.subject);
+    script_ = std::make_unique<Script>(words, prefixes_, *options.certificate, options.subject);
 }
 
 void Queries::check_limits() const {
@@ -38,9 +42,20 @@ void Queries::charge_terms(std::span<const Term> formulas) {
         terms, formula, [&](Term t) { return nested_cases_.contains(t); }, charge);
 }
 
+bool Queries::has_sum(std::span<const Term> formulas) {
+  const TermTable& terms = words_.terms;
+  const auto is_done = [&](Term t) { return has_sum_.contains(t); };
+  const auto is_marked = [&](Term t) { return has_sum_.at(t); };
+  for (const Term formula : formulas)
+    post_order(terms, formula, is_done, [&](Term t) {
+      has_sum_.emplace(t, is_sum(terms[t]) || std::ranges::any_of(terms[t].operands, is_marked));
+    });
+  return std::ranges::any_of(formulas, is_marked);
+}
+
 guard::Answer Queries::check(Numbers numbers, std::span<const Term> formulas) {
   check_limits();
-  auto& kept = numbers == Numbers::exact ? exact_ : ordered_;
+  auto& kept = sessions_[numbers];
   // Only a session that has answered is put back.
   auto session = std::exchange(kept, nullptr);
   if (!session)
@@ -58,9 +73,12 @@ std::optional<semantics::InputHeap> Queries::solve(std::span<const Term> formula
   if (options_.max_work) charge_terms(formulas);
   try {
     if (check(Numbers::ordered, formulas) == guard::Answer::unsat) return std::nullopt;
+    if (has_sum(formulas) && check(Numbers::linear, formulas) == guard::Answer::unsat)
+      return std::nullopt;
     const guard::Answer answer = check(Numbers::exact, formulas);
     if (answer == guard::Answer::unknown) throw NoAnswer();
-    return answer == guard::Answer::sat ? std::optional(exact_->input()) : std::nullopt;
+    if (answer == guard::Answer::unsat) return std::nullopt;
+    return sessions_.at(Numbers::exact)->input();
   } catch (const z3::exception& e) {
     check_limits();
     throw Undecided(std::string("Z3 failed: ") + e.msg());
@@ -76,9 +94,15 @@ std::optional<semantics::InputHeap> Queries::counterexample(Prefix p, Term claim
   if (claim == kTrue || !asked_.insert(Prefixes::key(p, claim)).second) return std::nullopt;
   std::vector<Term> formulas = prefixes_.formulas(p);
   formulas.push_back(words_.terms.negation(claim));
-  if (script_)
-    script_->write_query(formulas, "path " + std::to_string(otherwise.path) + ", sat if " +
-                                       std::string(sentence(otherwise.kind)));
+  const auto write = [&] {
+    if (script_)
+      script_->write_lemma(p, claim,
+                           "path " + std::to_string(otherwise.path) + ", sat if " +
+                               std::string(sentence(otherwise.kind)));
+  };
+  // The query on a path's stated terms repeats these claims, but a path with a flaw gets no such query.
+  const bool is_stated = otherwise.kind == Flaw::Kind::result || otherwise.kind == Flaw::Kind::final_heap;
+  if (!is_stated) write();
   std::optional<semantics::InputHeap> input;
   try {
     input = solve(formulas);
@@ -86,6 +110,7 @@ std::optional<semantics::InputHeap> Queries::counterexample(Prefix p, Term claim
   } catch (const NoAnswer& why) {
     ++counts_.open[why.what()];
   }
+  if (is_stated && input) write();
   return input;
 }
 

@@ -2,6 +2,7 @@
 // The queries of a certificate. Each is asked once, counted, and written to the script.
 #pragma once
 
+#include <map>
 #include <unordered_set>
 
 #include <heapsum/certify/certifier.hpp>
@@ -21,19 +22,14 @@ class Queries {
   std::optional<semantics::InputHeap> counterexample(Prefix p, Term claim, const Flaw& otherwise);
   /// Returns nothing if there is none. Throws Undecided.
   std::optional<semantics::InputHeap> input_of(Prefix p);
-  [[nodiscard]] bool is_written() const { return script_ != nullptr; }
-  /// Requires `is_written`.
-  void write_path(Prefix p, const PathEntry& path) {
-    script_->write_path(prefixes_.formulas(p), path);
-  }
-  void write_failure() {
-    if (script_) script_->write_failure();
-  }
+  /// Returns null unless a certificate is written.
+  [[nodiscard]] Script* script() const { return script_.get(); }
   /// Throws Undecided if a limit is reached.
   void check_limits() const;
 
  private:
   void charge_terms(std::span<const Term> formulas);
+  bool has_sum(std::span<const Term> formulas);
   guard::Answer check(Numbers numbers, std::span<const Term> formulas);
   std::optional<semantics::InputHeap> solve(std::span<const Term> formulas);
 
@@ -43,7 +39,8 @@ class Queries {
   Prefixes prefixes_;
   std::unordered_set<std::uint64_t> asked_;
   std::unordered_map<Term, std::uint32_t> nested_cases_;  // of the terms that were charged
-  std::unique_ptr<Z3Session> ordered_, exact_;
+  std::unordered_map<Term, bool> has_sum_;
+  std::map<Numbers, std::unique_ptr<Z3Session>> sessions_;
   std::unique_ptr<Script> script_;
 };
 

@@ -7,6 +7,7 @@
 #include <heapsum/solver/z3_solvers.hpp>
 #include <heapsum/solver/z3_steps.hpp>
 
+#include "queries/linear_integers.hpp"
 #include "queries/model_input.hpp"
 
 namespace heapsum::certify {
@@ -24,11 +25,13 @@ Z3Session::Z3Session(Vocabulary& vocabulary, Numbers numbers, const Budget& budg
       references_(context_.uninterpreted_sort("Ref")),
       classes_(context_.uninterpreted_sort("Class")),
       watch_([budget] { return budget.is_over(); }, [this] { context_.interrupt(); }) {
-  solver_.set("rlimit", static_cast<unsigned>(kZ3StepsOfWork * work_of_query));
-  if (numbers == Numbers::ordered) {  // both are faster than the defaults on many small queries
-    solver_.set("relevancy", 0U);
-    solver_.set("arith.solver", 2U);
-  }
+  // Bit vectors decide most of the queries on which linear integers take long.
+  constexpr std::uint64_t kLinearShare = 8;
+  const std::uint64_t work = numbers == Numbers::linear ? 1 + work_of_query / kLinearShare : work_of_query;
+  solver_.set("rlimit", static_cast<unsigned>(kZ3StepsOfWork * work));
+  // Both are faster than the defaults on many small queries.
+  if (numbers == Numbers::ordered) solver_.set("relevancy", 0U);
+  if (numbers != Numbers::exact) solver_.set("arith.solver", 2U);
   z3::expr_vector all(context_);
   all.push_back(class_named(""));
   for (const auto& [name, of] : words().classes_by_name()) all.push_back(class_named(name));
@@ -51,7 +54,17 @@ std::uint64_t Z3Session::take_work() {
 }
 
 void Z3Session::define(Term t) {
-  if (translated_.contains(t)) return;
+  const Node& n = words().terms[t];
+  if (!translated_.contains(t)) translate(t);
+  if (numbers_ != Numbers::linear || n.sort != Sort::number || is_float(n.type) ||
+      n.kind == Kind::literal || n.kind == Kind::cases)
+    return;
+  std::vector<z3::expr> operands;
+  for (const Term operand : n.operands) operands.push_back(translated_.at(operand));
+  solver_.add(linear_meaning(words().terms, t, translated_.at(t), operands));
+}
+
+void Z3Session::translate(Term t) {
   const Node& n = words().terms[t];
   z3::expr_vector operands(context_);
   for (const Term operand : n.operands) operands.push_back(translated_.at(operand));
@@ -62,7 +75,7 @@ void Z3Session::define(Term t) {
 
 z3::sort Z3Session::sort_of(const Node& n) {
   if (n.sort != Sort::number) return n.sort == Sort::truth ? context_.bool_sort() : references_;
-  if (numbers_ == Numbers::ordered) return context_.int_sort();
+  if (numbers_ != Numbers::exact) return context_.int_sort();
   if (n.type == guard::NumberType::float32) return context_.fpa_sort<32>();
   if (n.type == guard::NumberType::float64) return context_.fpa_sort<64>();
   return context_.bv_sort(n.type == guard::NumberType::int64 ? 64 : 32);
@@ -77,7 +90,7 @@ z3::expr Z3Session::applied(const Node& n, const z3::expr_vector& x) {
     case Kind::truth:
     case Kind::falsity: return context_.bool_val(n.kind == Kind::truth);
     case Kind::literal:
-      if (numbers_ == Numbers::ordered) return context_.int_val(n.value);
+      if (numbers_ != Numbers::exact) return context_.int_val(n.value);
       return is_float(n.type) ? as_exported(n, x) : context_.bv_val(n.value, sort_of(n).bv_size());
     case Kind::field:
     case Kind::element: {
@@ -94,7 +107,7 @@ z3::expr Z3Session::applied(const Node& n, const z3::expr_vector& x) {
     case Kind::equal:
     case Kind::less:
     case Kind::operation:
-      return numbers_ == Numbers::ordered ? as_ordered(n, x) : as_exported(n, x);
+      return numbers_ == Numbers::exact ? as_exported(n, x) : as_ordered(n, x);
     case Kind::null:
     case Kind::parameter:
     case Kind::object: break;

@@ -12,7 +12,8 @@ namespace heapsum::certify {
 
 /// exact: bit vectors and floats. ordered: integers with their order, on which every other operation is uninterpreted. Each exact
 /// model gives an ordered one, so `unsat` carries over. Z3 refutes a cycle of comparisons far faster without bit vectors.
-enum class Numbers : std::uint8_t { ordered, exact };
+/// linear: the same, with the ranges of the types and the operations of linear_integers.hpp. It is for long sums.
+enum class Numbers : std::uint8_t { ordered, linear, exact };
 
 /// After the answer `unknown` or an exception, the session must not be used again.
 class Z3Session final : AssertionStack {
@@ -32,6 +33,7 @@ class Z3Session final : AssertionStack {
   void define(Term t) override;
   void add(Term formula) override { solver_.add(translated_.at(formula)); }
 
+  void translate(Term t);
   z3::sort sort_of(const Node& n);
   z3::expr class_named(const std::string& name);
   z3::expr applied(const Node& n, const z3::expr_vector& x);

@@ -28,6 +28,7 @@ struct Settings {
   bool certifies =
       false;  // Z3 checks the summary, and there is no left side; the progress counts paths
   std::ostream* certificate = nullptr;  // gets the queries of that check
+  std::string command{};                // writes that certificate again
 };
 
 /// Why these sides cannot be compared; empty: they can.
