@@ -8,6 +8,7 @@
 
 #include <heapsum/guard/walk.hpp>
 
+#include "limits.hpp"
 #include "parts/congruence.hpp"
 #include "parts/guesses.hpp"
 #include "parts/repair.hpp"
@@ -38,7 +39,8 @@ PartTable::PartTable(const Limits& limits, Stats& stats)
       ranges_(terms_, evaluator_),
       integers_(terms_, IntegerCore::kEffortOfTry, &context_, &stats.counted_work),
       z3_(terms_, limits, &stats.counted_work, &context_),
-      budget_(limits.budget) {}
+      budget_(limits.budget),
+      effort_(limits.effort) {}
 
 bool PartTable::is_full() const {
   return terms_.size() + terms_.number_count() > kMostNodes || known_.size() > kMostAnswers;
@@ -104,10 +106,11 @@ PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& 
     return a;
   }
   if (solve_without_overflow(q, sums, a) ||
-      (nodes <= kMostIntegerNodes && solve_in_integers(q, a))) {
+      (nodes <= kMostIntegerNodes && solve_in_integers(q, first_effort_, a))) {
     ++stats_->integers;
     return a;
   }
+  const bool needs_effort = std::exchange(a.reason, {}) == kTooMuchWork;
   if (!is_small && enumerate(q, base, a)) {
     ++stats_->enumerated;
     return a;
@@ -116,11 +119,38 @@ PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& 
     ++stats_->ranges;
     return a;
   }
+  if (needs_effort && solve_in_turns(q, a)) return a;
+  return solve_in_bit_vectors(q);
+}
+
+/// Linear integers and bit vectors take turns, and each turn has four times the effort of the last. The next set starts with the
+/// effort at which the integers have won, so a long sum does not wait for the bit vectors again.
+bool PartTable::solve_in_turns(Question q, PartAnswer& answer) {
+  constexpr unsigned kGrowth = 4, kPartInDoubt = 8, kMostEffort = 10'000;
+  const unsigned whole =
+      q.effort(effort_ == 0 ? kMostEffort : effort_) / (q.in_doubt ? kPartInDoubt : 1);
+  const unsigned tried =
+      std::exchange(first_effort_, std::max(first_effort_ / kGrowth, IntegerCore::kEffortOfTry));
+  for (q.turn = tried; kGrowth * q.turn <= whole && !budget_.is_over(); q.turn *= kGrowth) {
+    answer = solve_in_bit_vectors(q);
+    if (answer.answer != Answer::unknown) return true;
+    if (answer = {}; solve_in_integers(q, kGrowth * q.turn, answer)) {
+      first_effort_ = kGrowth * q.turn;
+      ++stats_->integers;
+      return true;
+    }
+    if (answer.reason != kTooMuchWork) break;
+  }
+  return false;
+}
+
+PartAnswer PartTable::solve_in_bit_vectors(const Question& q) {
+  PartAnswer a;
   const Found found = z3_.solve_apart(q, a.core);
   a.answer = found.answer;
   a.reason = found.reason;
-  if (a.answer == Answer::unknown && turn != 0) {
-    *counted_work_ += work_of_lost_turn(turn);
+  if (a.answer == Answer::unknown && q.turn != 0) {
+    *counted_work_ += work_of_lost_turn(q.turn);
   } else {
     ++(a.answer == Answer::unknown ? stats_->unknown : stats_->z3);
   }
@@ -144,10 +174,11 @@ bool PartTable::solve_without_overflow(const Question& q, std::size_t sums, Part
   return found.answer == Answer::sat && fits(q, model_of(q.unknowns, found.values), answer);
 }
 
-bool PartTable::solve_in_integers(const Question& q, PartAnswer& answer) {
+bool PartTable::solve_in_integers(const Question& q, unsigned effort, PartAnswer& answer) {
   if (!refute_without_unneeded(q, answer.core)) {
-    const Found found = integers_.solve(q, {}, &answer.core);
+    const Found found = integers_.solve(q, {}, &answer.core, effort);
     if (found.answer != Answer::unsat) {
+      answer.reason = found.reason;
       unneeded_.clear();
       return found.answer == Answer::sat && fits(q, model_of(q.unknowns, found.values), answer);
     }

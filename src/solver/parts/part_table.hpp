@@ -56,7 +56,9 @@ class PartTable {
   bool fits(const Question& q, const guard::ModelPtr& model, PartAnswer& answer);
   bool balance(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool solve_without_overflow(const Question& q, std::size_t sums, PartAnswer& answer);
-  bool solve_in_integers(const Question& q, PartAnswer& answer);
+  bool solve_in_integers(const Question& q, unsigned effort, PartAnswer& answer);
+  bool solve_in_turns(Question q, PartAnswer& answer);
+  PartAnswer solve_in_bit_vectors(const Question& q);
   bool refute_without_unneeded(const Question& q, std::vector<guard::Formula>& core);
   bool refute(std::vector<guard::Formula> formulas, std::vector<guard::Formula>& core);
   void shrink(std::vector<guard::Formula>& core);
@@ -75,6 +77,8 @@ class PartTable {
   IntegerCore integers_;
   Z3Core z3_;
   Budget budget_;
+  unsigned effort_;                                    // as in Limits
+  unsigned first_effort_ = IntegerCore::kEffortOfTry;  // of the next try in linear integers
   std::unordered_map<std::uint32_t, std::vector<Unknown>> unknowns_;  // by code
   std::unordered_map<Key, PartAnswer, HashKey> known_;                // by codes, ascending
   std::unordered_set<std::uint32_t> unneeded_;  // by code: dropped from a recent core

@@ -77,9 +77,7 @@ guard::ModelPtr Repair::model_with(std::size_t unknown, std::int64_t value) cons
   return model;
 }
 
-std::size_t Repair::count_false(std::size_t unknown, std::int64_t value) {
-  const guard::ModelPtr model = model_with(unknown, value);
-  ++models_;
+std::size_t Repair::count_false(std::size_t unknown, const guard::ModelPtr& model) {
   return static_cast<std::size_t>(std::ranges::count_if(spoken_of_by_[unknown], [&](std::size_t f) {
     return !evaluator_.holds(question_.sent[f], model);
   }));
@@ -90,11 +88,16 @@ std::optional<Repair::Move> Repair::best_of(std::size_t formula, std::size_t now
   std::optional<Move> best;
   for (const std::size_t unknown : speaks_of_[formula]) {
     if (unknown == last_ && speaks_of_[formula].size() > 1) continue;
-    const std::size_t others = now - count_false(unknown, values_[unknown]);
+    const std::size_t others = now - count_false(unknown, model_with(unknown, values_[unknown]));
+    ++models_;
     for (const std::int64_t value : tries(unknown)) {
-      const std::size_t is_false = others + count_false(unknown, value);
+      ++models_;
+      if (best && best->is_false <= others) continue;
+      // Few values make the formula true, so it comes before the others.
+      const guard::ModelPtr model = model_with(unknown, value);
+      if (!evaluator_.holds(question_.sent[formula], model)) continue;
+      const std::size_t is_false = others + count_false(unknown, model);
       if (best && best->is_false <= is_false) continue;
-      if (!evaluator_.holds(question_.sent[formula], model_with(unknown, value))) continue;
       best = Move{unknown, value, is_false};
       if (is_false == 0) return best;
     }

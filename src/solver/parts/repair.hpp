@@ -38,7 +38,7 @@ class Repair {
 
   [[nodiscard]] Values tries(std::size_t unknown) const;
   [[nodiscard]] guard::ModelPtr model_with(std::size_t unknown, std::int64_t value) const;
-  std::size_t count_false(std::size_t unknown, std::int64_t value);
+  std::size_t count_false(std::size_t unknown, const guard::ModelPtr& model);
   std::optional<Move> best_of(std::size_t formula, std::size_t now);
 
   guard::Evaluator& evaluator_;

@@ -12,6 +12,7 @@
 #include <heapsum/solver/z3_solvers.hpp>
 #include <heapsum/solver/z3_steps.hpp>
 
+#include "limits.hpp"
 #include "support.hpp"
 #include "z3/context.hpp"
 #include "z3/integer_translation.hpp"
@@ -38,9 +39,9 @@ class IntegerCore::Session {
   enum class Sums : std::uint8_t { wrap, exact };
 
   Found solve(const Question& q, std::span<const Bound> bounds, std::vector<guard::Formula>* core,
-              Sums sums) {
+              Sums sums, unsigned effort = kEffortOfTry) {
     const std::vector<guard::NumberTerm> integers = translator_.add(q.sent);
-    allow_for(integers, sums);
+    allow_for(integers, sums, effort);
     solver_.push();
     Symbols symbols = define(integers, sums);
     for (const Unknown u : q.unknowns)
@@ -55,6 +56,7 @@ class IntegerCore::Session {
                       : solver_.add(translator_.formula(f));
     const z3::check_result result = solver_.check(assumed);
     Found found{guard::Answer::unknown, {}, {}};
+    if (result == z3::unknown) found.reason = kTooMuchWork;
     if (result == z3::unsat) found.answer = guard::Answer::unsat;
     if (result == z3::unsat && core != nullptr) *core = core_of(q.sent);
     if (result == z3::sat) found = {guard::Answer::sat, values_of(q.unknowns, symbols), {}};
@@ -70,7 +72,7 @@ class IntegerCore::Session {
 
   /// A division by an unknown is the costliest circuit, so a try that may spare Z3 one is worth more effort. Without overflow
   /// there is little search, so the effort may grow with the query.
-  void allow_for(std::span<const guard::NumberTerm> integers, Sums sums) {
+  void allow_for(std::span<const guard::NumberTerm> integers, Sums sums, unsigned effort) {
     constexpr unsigned kTimesForDivider = 8, kTermsOfTry = 20;
     const bool has_divider = std::ranges::any_of(integers, [&](guard::NumberTerm t) {
       using enum guard::NumberKind;
@@ -79,6 +81,7 @@ class IntegerCore::Session {
     });
     unsigned times = has_divider ? kTimesForDivider : 1;
     if (sums == Sums::exact) times = 1 + static_cast<unsigned>(integers.size()) / kTermsOfTry;
+    times = std::max(times, effort / kEffortOfTry);
     if (effort_ == kEffortOfTry && std::exchange(times_, times) != times)
       solver_.set("rlimit", effort_ * kCountOfEffort * times);
   }
@@ -135,8 +138,9 @@ IntegerCore::IntegerCore(const guard::Terms& terms, unsigned effort, SharedConte
 IntegerCore::~IntegerCore() = default;
 
 Found IntegerCore::solve(const Question& q, std::span<const Bound> bounds,
-                         std::vector<guard::Formula>* core) {
-  return in_session([&](Session& s) { return s.solve(q, bounds, core, Session::Sums::wrap); });
+                         std::vector<guard::Formula>* core, unsigned effort) {
+  return in_session(
+      [&](Session& s) { return s.solve(q, bounds, core, Session::Sums::wrap, effort); });
 }
 
 Found IntegerCore::solve_without_overflow(const Question& q, std::span<const Bound> bounds) {

@@ -31,8 +31,9 @@ class IntegerCore {
   IntegerCore& operator=(const IntegerCore&) = delete;
 
   /// Of `q.sent`. Bounds of floats do not count. If it is unsat, `core` gets conjuncts that contradict each other.
+  /// A try may take up to `effort`. If that does not suffice, the reason is kTooMuchWork.
   Found solve(const Question& q, std::span<const Bound> bounds = {},
-              std::vector<guard::Formula>* core = nullptr);
+              std::vector<guard::Formula>* core = nullptr, unsigned effort = kEffortOfTry);
   /// Seeks a model in which no sum overflows, and never returns unsat. Each overflow is a case split for `solve`, so this
   /// succeeds on much longer chains of sums.
   Found solve_without_overflow(const Question& q, std::span<const Bound> bounds = {});
