@@ -26,7 +26,9 @@ struct Undecided : std::runtime_error {
 };
 
 /// A name under which the written certificate states its operand. Only that file has such terms.
-inline bool is_stated_name(const Node& n) { return n.kind == Kind::parameter && !n.operands.empty(); }
+inline bool is_stated_name(const Node& n) {
+  return n.kind == Kind::parameter && !n.operands.empty();
+}
 
 /// A parameter, or a cell of the heap at entry.
 inline bool is_unknown(const Node& n) {

@@ -51,7 +51,8 @@ void add_series(CLI::App& command, diff::Series& into) {
 
 std::string shell_word(const std::string& word) {
   const auto is_plain = [](unsigned char c) {
-    return std::isalnum(c) != 0 || std::string_view("+,-./:=@_").find(static_cast<char>(c)) != std::string_view::npos;
+    return std::isalnum(c) != 0 ||
+           std::string_view("+,-./:=@_").find(static_cast<char>(c)) != std::string_view::npos;
   };
   if (!word.empty() && std::ranges::all_of(word, is_plain)) return word;
   std::string text = "'";
@@ -61,9 +62,9 @@ std::string shell_word(const std::string& word) {
 
 /// Returns the command line without the options that change no byte of a certificate.
 std::string repeating_command(const CLI::App& command) {
-  constexpr auto kOmitted = std::to_array<std::string_view>(
-      {"--certificate", "--certify", "--color", "--format", "--jobs", "--output", "--progress",
-       "--quiet", "--report"});
+  constexpr auto kOmitted =
+      std::to_array<std::string_view>({"--certificate", "--certify", "--color", "--format",
+                                       "--jobs", "--output", "--progress", "--quiet", "--report"});
   std::string line = "heapsum diff";
   for (const CLI::Option* option : command.get_options()) {
     if (option->empty() || std::ranges::count(kOmitted, option->get_name()) > 0) continue;

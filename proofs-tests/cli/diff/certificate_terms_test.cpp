@@ -17,8 +17,8 @@ using Lines = std::vector<std::string>;
 std::string certificate_of(const std::string& words) {
   const ScratchFile file("", ".smt2");
   const ToolRun run = shell(fmt::format(
-      "heapsum diff {0} --accept k,unwind,arrays --timeout 0 -q --certificate {1} && cat {1}", words,
-      file.name()));
+      "heapsum diff {0} --accept k,unwind,arrays --timeout 0 -q --certificate {1} && cat {1}",
+      words, file.name()));
   EXPECT_EQ(run.exit_code, 0) << words << run.err;
   return run.out;
 }
@@ -66,9 +66,10 @@ TEST_P(StatedTerms, CannotBeAltered) {
     roles.insert(parts[2]);
     for (const std::string& other : alterations(parts[2], parts[3], parts[4])) {
       line = fmt::format("(declare-const elsewhere Ref) {}{})", parts.str(1), other);
-      const bool is_harmless = std::ranges::any_of(GetParam().harmless, [&](const std::string& name) {
-        return original.find("(define-fun |" + name + '|') != std::string::npos;
-      });
+      const bool is_harmless =
+          std::ranges::any_of(GetParam().harmless, [&](const std::string& name) {
+            return original.find("(define-fun |" + name + '|') != std::string::npos;
+          });
       EXPECT_EQ(has_counterexample(lines), !is_harmless) << line;
     }
     line = original;
@@ -97,7 +98,8 @@ TEST_P(StatedTerms, CoverAllInputsOnlyTogether) {
 INSTANTIATE_TEST_SUITE_P(
     Certificate, StatedTerms,
     ::testing::Values(Subject{"examples/aliasing/two-names.javalite", {"path 4 value 2"}},
-                      Subject{"examples/lists/reverse.javalite --k 2", {"path 4 value 3", "path 5 value 2"}},
+                      Subject{"examples/lists/reverse.javalite --k 2",
+                              {"path 4 value 3", "path 5 value 2"}},
                       Subject{"proofs-tests/bench/textbook/hash-put.javalite --k 2 --unwind 2 "
                               "--max-array-length 2"}),
     [](const auto& one) { return std::to_string(one.index); });
@@ -109,14 +111,15 @@ TEST(Certificate, BindsTheBoundsOfAPathThatALargerInputTakes) {
 }
 
 TEST(Certificate, IsWrittenAgainByTheCommandInItsHeader) {
-  const std::string text =
-      certificate_of("examples/trees/search-tree.javalite --entry Tree.insert --k 2 -j 2 "
-                     "--assume-method Tree.rep-ok --scope '*=3' --sets listed --no-symbolic-alias");
+  const std::string text = certificate_of(
+      "examples/trees/search-tree.javalite --entry Tree.insert --k 2 -j 2 "
+      "--assume-method Tree.rep-ok --scope '*=3' --sets listed --no-symbolic-alias");
   std::smatch command;
   ASSERT_TRUE(std::regex_search(text, command, std::regex("\n; command (.*)\n")));
   const ScratchFile again("", ".smt2");
-  EXPECT_EQ(shell(fmt::format("{0} -q --certificate {1} && cat {1}", command.str(1), again.name())).out,
-            text);
+  EXPECT_EQ(
+      shell(fmt::format("{0} -q --certificate {1} && cat {1}", command.str(1), again.name())).out,
+      text);
 }
 
 TEST(Certificate, WithAProductOrAQuotientTakesZ3FewSteps) {
@@ -128,7 +131,8 @@ TEST(Certificate, WithAProductOrAQuotientTakesZ3FewSteps) {
                                           operation));
     const Lines answers =
         lines_of(solved("z3 rlimit=2000000", lines_of(certificate_of(program.name()))).out);
-    EXPECT_EQ(std::set(answers.begin(), answers.end()), std::set<std::string>{"unsat"}) << operation;
+    EXPECT_EQ(std::set(answers.begin(), answers.end()), std::set<std::string>{"unsat"})
+        << operation;
   }
 }
 

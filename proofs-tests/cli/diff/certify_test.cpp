@@ -96,7 +96,8 @@ TEST(Certify, RejectsThePublishedRuleWithAnInput) {
 }
 
 /// The program fails unless the running sum of the list's numbers equals its stored total.
-std::string summing_program(const std::string& type, const std::string& range, const std::string& summand) {
+std::string summing_program(const std::string& type, const std::string& range,
+                            const std::string& summand) {
   return fmt::format(R"(
       (((class Item ([{0} n] [Item next] [bool seen :ghost]) ())
         (class Bag ([{0} total] [Item first])

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The certifier rejects a summary that was changed in one place, and its input shows the change.
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <heapsum/certify/certifier.hpp>
@@ -177,6 +178,21 @@ TEST(Certifier, LetsTheConcreteMachineJudgeWhereAPathFails) {
   Summary summary("(a $ v)");
   ++std::get<semantics::Outcome>(summary.paths[0].ended.control).where.value;
   EXPECT_EQ(summary.flaw().value().kind, Flaw::Kind::concrete_run);
+}
+
+/// With the first number, no input passes the test. With the second, only one does on which machine integers differ from
+/// mathematical ones, or a quotient is rounded towards zero.
+TEST(Certifier, FindsAnInputThatNeedsAWrapAround) {
+  for (const auto& [test, explored, real] : {std::tuple("((i + {}) < i)", 0, 1),
+                                             {"((i - {}) > i)", 0, 1},
+                                             {"((i > 0) and (((i * {}) - 1) < 0))", 1, 3},
+                                             {"((((i / {0}) * {0}) - i) > 0)", 1, 2},
+                                             {"(((i % {}) + 1) < 0)", 1, 3}}) {
+    const auto body = [&, test = test](int number) {
+      return "(if " + fmt::format(fmt::runtime(test), number) + " 1 else 2)";
+    };
+    EXPECT_EQ(flaw_between(body(explored), body(real)).kind, Flaw::Kind::lost_input) << test;
+  }
 }
 
 }  // namespace

@@ -33,7 +33,8 @@ std::string subject_of(const task::Task& task, const std::string& command) {
     digest += fmt::format("{:02x}", static_cast<unsigned char>(byte));
   return fmt::format("file {}\nsha256{} {}\noptions {}\nheapsum {}\ncommand {}", task.target.file,
                      is_lowered ? " of the lowered program" : "", digest,
-                     report::bounds_of_diff(task::shown_options(task)), task::tool_version(), command);
+                     report::bounds_of_diff(task::shown_options(task)), task::tool_version(),
+                     command);
 }
 
 }  // namespace

@@ -101,7 +101,8 @@ std::optional<semantics::InputHeap> Queries::counterexample(Prefix p, Term claim
                                std::string(sentence(otherwise.kind)));
   };
   // The query on a path's stated terms repeats these claims, but a path with a flaw gets no such query.
-  const bool is_stated = otherwise.kind == Flaw::Kind::result || otherwise.kind == Flaw::Kind::final_heap;
+  const bool is_stated =
+      otherwise.kind == Flaw::Kind::result || otherwise.kind == Flaw::Kind::final_heap;
   if (!is_stated) write();
   std::optional<semantics::InputHeap> input;
   try {

@@ -22,7 +22,8 @@ Script::Script(Vocabulary& vocabulary, const Prefixes& prefixes, std::ostream& o
   write_comment(subject);
   out_ << "; Each query asks for an input that shows a flaw, so each answer must be unsat. The "
           "verdict comes last.\n"
-          "(set-info :smt-lib-version 2.6)\n(set-option :global-declarations true)\n(set-logic ALL)\n"
+          "(set-info :smt-lib-version 2.6)\n(set-option :global-declarations true)\n(set-logic "
+          "ALL)\n"
           "(declare-sort Ref 0)\n(declare-sort Class 0)\n(declare-const null Ref)\n"
           "(declare-fun class-of (Ref) Class)\n(declare-const class/ Class)\n"
           "(declare-fun |$allocated| (Ref) Bool)\n(declare-fun |$number| (Ref) (_ BitVec 32))\n";
@@ -159,8 +160,9 @@ void Script::write_path(PathEntry path) {
   write_comment("witness " + std::exchange(path.witness_text, {}));
   std::vector<Term> claims = std::exchange(path.effects, {});
   claims.insert(claims.end(), {path.condition, path.bounds});
-  write_query(path.premises, words().terms.all(std::move(claims)),
-              fmt::format("path {}, sat if a stated term is wrong for one of its inputs", path.number));
+  write_query(
+      path.premises, words().terms.all(std::move(claims)),
+      fmt::format("path {}, sat if a stated term is wrong for one of its inputs", path.number));
   paths_.push_back(std::move(path));
 }
 
@@ -188,7 +190,8 @@ void Script::write_converse(const PathEntry& path) {
   // The terms that only this path has get a scope of their own.
   const std::size_t before = begin_scope();
   std::string takes = fmt::format("(and {} {})", name_of(path.condition), name_of(path.bounds));
-  out_ << fmt::format("(push 1) (assert (and {} (not {})))\n", takes, name_of_prefix(path.premises));
+  out_ << fmt::format("(push 1) (assert (and {} (not {})))\n", takes,
+                      name_of_prefix(path.premises));
   write_check(fmt::format("path {}, sat if its condition holds of another input", path.number));
   out_ << "(pop 1)\n";
   Witness witness(words(), path.witness);
@@ -199,7 +202,8 @@ void Script::write_converse(const PathEntry& path) {
   }
   const std::string equations = equations_of(witness);
   out_ << fmt::format("(assert (and {}(not {}) true)) ", equations, takes);
-  write_check(fmt::format("path {}, sat if its witness does not take it to its result", path.number));
+  write_check(
+      fmt::format("path {}, sat if its witness does not take it to its result", path.number));
   end_scope(before);
 }
 
@@ -219,7 +223,8 @@ void Script::write_coverage() {
     }
   }
   for (const PathEntry& path : paths_) {
-    const std::string takes = fmt::format("(and {} {})", names_[path.condition], names_[path.bounds]);
+    const std::string takes =
+        fmt::format("(and {} {})", names_[path.condition], names_[path.bounds]);
     out_ << fmt::format("(assert (=> {} {})) (assert (not {}))\n", name_of_prefix(path.premises),
                         takes, takes);
   }
@@ -229,7 +234,8 @@ void Script::write_coverage() {
 
 void Script::write_end() {
   move_to({});
-  write_comment("Part 2: only the inputs of a path meet its condition, and its witness is one of them.");
+  write_comment(
+      "Part 2: only the inputs of a path meet its condition, and its witness is one of them.");
   for (const Term lemma : lemmas_[0]) write_implication(0, name_of(lemma));
   for (const PathEntry& path : paths_) write_converse(path);
   move_to({});

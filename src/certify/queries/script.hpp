@@ -28,7 +28,8 @@ struct PathEntry {
   Prefix premises = 0;
   Term condition = kTrue, bounds = kTrue;  // stated names, as is the result
   std::optional<Term> result{};
-  std::vector<Term> effects{};  // claims that the stated result and final heap are the interpreter's
+  std::vector<Term>
+      effects{};  // claims that the stated result and final heap are the interpreter's
   semantics::InputHeap witness{};
   std::string witness_text{};  // a heap literal
 };

@@ -27,7 +27,8 @@ Z3Session::Z3Session(Vocabulary& vocabulary, Numbers numbers, const Budget& budg
       watch_([budget] { return budget.is_over(); }, [this] { context_.interrupt(); }) {
   // Bit vectors decide most of the queries on which linear integers take long.
   constexpr std::uint64_t kLinearShare = 8;
-  const std::uint64_t work = numbers == Numbers::linear ? 1 + work_of_query / kLinearShare : work_of_query;
+  const std::uint64_t work =
+      numbers == Numbers::linear ? 1 + work_of_query / kLinearShare : work_of_query;
   solver_.set("rlimit", static_cast<unsigned>(kZ3StepsOfWork * work));
   // Both are faster than the defaults on many small queries.
   if (numbers == Numbers::ordered) solver_.set("relevancy", 0U);
@@ -106,8 +107,7 @@ z3::expr Z3Session::applied(const Node& n, const z3::expr_vector& x) {
     case Kind::same: return {context_, Z3_mk_eq(context_, x[0], x[1])};
     case Kind::equal:
     case Kind::less:
-    case Kind::operation:
-      return numbers_ == Numbers::exact ? as_exported(n, x) : as_ordered(n, x);
+    case Kind::operation: return numbers_ == Numbers::exact ? as_exported(n, x) : as_ordered(n, x);
     case Kind::null:
     case Kind::parameter:
     case Kind::object: break;
