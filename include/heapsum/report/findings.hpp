@@ -250,7 +250,7 @@ struct PathFinding {
   /// The access paths in its texts that end in a private field of the JDK, such as "this.map.table".
   std::vector<std::string> library_fields{};
   std::vector<FoldedCall> folded{};
-  std::optional<PathExample> example{};  // with Formulas::illustrated
+  std::optional<PathExample> example{};       // with Formulas::illustrated
   std::optional<BindingBound> left_out_by{};  // after task::LargerInputs::mark
 };
 
