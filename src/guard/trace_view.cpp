@@ -160,19 +160,19 @@ void TraceView::pop() {
     marked.pop_back();
   }
   tests.resize(sizes_.back().tests);
-  std::visit(match{[&](const Term&) { remove_term(); },
-                   [&](const Write& w) {
-                     writes.pop_back();
-                     of_write.pop_back();
-                     logs_[w.place.access->field].writes.pop_back();
-                   },
-                   [&](const Symbol& s) {
-                     symbols_like(s).pop_back();
-                     if (s.form == Symbol::Form::read)
-                       logs_[s.place.access->field].reads.pop_back();
-                   },
-                   [](const Literal&) {}, [](const Fact&) {}, [](const Element&) {}, [](const Call&) {}},
-             links.back()->entry);
+  std::visit(
+      match{[&](const Term&) { remove_term(); },
+            [&](const Write& w) {
+              writes.pop_back();
+              of_write.pop_back();
+              logs_[w.place.access->field].writes.pop_back();
+            },
+            [&](const Symbol& s) {
+              symbols_like(s).pop_back();
+              if (s.form == Symbol::Form::read) logs_[s.place.access->field].reads.pop_back();
+            },
+            [](const Literal&) {}, [](const Fact&) {}, [](const Element&) {}, [](const Call&) {}},
+      links.back()->entry);
   links.pop_back();
   sizes_.pop_back();
 }

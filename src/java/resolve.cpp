@@ -145,6 +145,29 @@ Heap heap_of(const JavaView& view, const semantics::InputHeap& heap) {
   return all;
 }
 
+namespace {
+
+KeptInvariant kept_by(const JavaView& view, syntax::ExprId assertion) {
+  const syntax::Program& program = view.program();
+  const syntax::ExprId condition = std::get<syntax::Assert>(program[assertion].node).condition;
+  const auto* guarded = std::get_if<syntax::Or>(&program[condition].node);
+  const auto& call =
+      std::get<syntax::Invoke>(program[guarded != nullptr ? guarded->right : condition].node);
+  const syntax::Method& method = program[call.target];
+  const std::uint32_t begin = program[assertion].where.begin;
+  KeptInvariant kept{view.names().classes.at(program[method.owner].name),
+                     lower::source_member(program, method.name), program.source.file_at(begin),
+                     program.source.place(begin).line, call.of_class};
+  for (syntax::ExprId operand : call.of_class ? call.arguments : std::vector{call.object}) {
+    if (const auto* widened = std::get_if<syntax::Convert>(&program[operand].node))
+      operand = widened->operand;
+    kept.operands.push_back(std::get<syntax::Variable>(program[operand].node).slot.index());
+  }
+  return kept;
+}
+
+}  // namespace
+
 Scenario scenario_of(const JavaView& view, const semantics::InputHeap& input) {
   const syntax::Program& program = view.program();
   const lower::JavaNames& names = view.names();
@@ -161,6 +184,8 @@ Scenario scenario_of(const JavaView& view, const semantics::InputHeap& input) {
     call.arguments.push_back({lower::source_variable(parameter.name), view.type(type),
                               value_of(input.arguments[i], kind_of(type.kind))});
   }
+  for (const syntax::ExprId assertion : program.kept)
+    scenario.kept.push_back(kept_by(view, assertion));
   return scenario;
 }
 

@@ -36,6 +36,9 @@ class Writer {
     if (names_.are_collections_built) line("built");
     for (const java::GivenResults& given : scenario_.given) answers(given);
     for (const java::Argument& a : scenario_.call.arguments) line("argument {}", text(a.value));
+    for (const java::KeptInvariant& kept : scenario_.kept)
+      line("kept {} {} {} {} {} {}", kept.owner, kept.name, kept.is_static ? "static" : "virtual",
+           kept.file.empty() ? "-" : kept.file, kept.line, fmt::join(kept.operands, " "));
     const java::Method& method = scenario_.call.method;
     line("run {} {} {} {}", method.owner, method.name, method.descriptor,
          names_.entry_is_static ? "static" : "virtual");

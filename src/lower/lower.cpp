@@ -205,7 +205,11 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   std::vector<std::string> assumed;
   Invariants invariants(world);
   for (const std::string& invariant : start.assumed) {
-    const auto place = find_entry(world, invariant);
+    // Of several overloads, the one without parameters is the invariant, and the others are its recursions.
+    const bool has_descriptor = !parts(invariant).descriptor.empty();
+    const auto plain = find_entry(world, has_descriptor ? invariant : invariant + "()Z");
+    const auto place =
+        plain && !plain.value().method->flags.is_static() ? plain : find_entry(world, invariant);
     if (!place) return Failure{place.error()};
     invariants.add(place.value());
     assumed.push_back(world.entry.asked(place.value(), parts(invariant).of));

@@ -69,8 +69,7 @@ void raise_others(const CLI::App& check, check::Settings& into) {
 bool leaves_merging_open(const CLI::App& check, const task::Settings& how) {
   return how.mode.policy == semantics::PolicyName::summary &&
          how.invariant != task::Invariant::search && how.invariant != task::Invariant::unfold &&
- !how.limits.branch_bound &&
-         !how.limits.max_pc &&
+         !how.limits.branch_bound && !how.limits.max_pc &&
          check.count("--merge") + check.count("--by-contract") + check.count("--modular") == 0;
 }
 
@@ -208,7 +207,9 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
                       : "the entry's class; for Java, every class of the file");
   add_merge(check, into.how.how);
   add_invariant(check, into.how.how);
-  check.add_flag("--keeps", into.what.keeps_invariants, "Check that each method keeps the invariants of --assume-method: assert them when it returns");
+  check.add_flag("--keeps", into.what.keeps_invariants,
+                 "Check that each method keeps the invariants of --assume-method: assert them when "
+                 "it returns");
   add_contracts(check, into.what);
   add_bounds_of_check(check, into.how, flags);
   add_property(check, into);
@@ -240,7 +241,12 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
     check_methods(check, into.how.how, into.what.entry, into.of_class);
     check_invariant(into.what, into.how.how);
     if (into.what.keeps_invariants && into.what.assumed.empty())
-      throw CLI::ValidationError("--keeps: no invariant is assumed\n  hint: --assume-method C.m names it");
+      throw CLI::ValidationError(
+          "--keeps: no invariant is assumed\n  hint: --assume-method C.m names it");
+    if (into.what.keeps_invariants && (into.how.has_built_inputs || into.find_invariants))
+      throw CLI::ValidationError(
+          "--keeps cannot be combined with --inputs built or --find-invariants, which assert "
+          "invariants themselves");
     check_merge(into.how.how);
     check_contracts(into.what, into.how.how);
     into.how.is_raising_brief = says_nothing_of_bounds(check);

@@ -218,12 +218,13 @@ void add_invariant(CLI::App& command, task::Settings& into) {
                                                             {"guard", Invariant::guard},
                                                             {"search", Invariant::search},
                                                             {"unfold", Invariant::unfold},
-{"auto", Invariant::automatic}};
+                                                            {"auto", Invariant::automatic}};
   add_choice(command, "--invariant", into.invariant, kInvariants,
              "Choose how the invariant of --assume-method is assumed (default run)\nrun: explore "
              "each path through it\nguard: merge its paths into one state, as --merge calls "
              "does\nsearch: follow a path while some input that takes it satisfies the "
-             "invariant\nunfold: evaluate a recursive invariant only where the method goes; --k then counts "
+             "invariant\nunfold: evaluate a recursive invariant only where the method goes; --k "
+             "then counts "
              "its levels\nauto: try run and search at small bounds, and take the cheaper one");
 }
 
@@ -231,13 +232,19 @@ namespace {
 
 void check_unfolding(const programs::Wanted& what, const task::Settings& how) {
   const auto refuse = [](bool is_given, const char* option, const char* why) {
-    if (is_given) throw CLI::ValidationError(fmt::format("--invariant unfold cannot be combined with {}\n  hint: {}", option, why));
+    if (is_given)
+      throw CLI::ValidationError(
+          fmt::format("--invariant unfold cannot be combined with {}\n  hint: {}", option, why));
   };
-  refuse(how.mode.policy != semantics::PolicyName::summary, "a lazy policy", "it needs --mode summary, and --invariant search suits the others");
+  refuse(how.mode.policy != semantics::PolicyName::summary, "a lazy policy",
+         "it needs --mode summary, and --invariant search suits the others");
   refuse(how.sets == task::Sets::listed, "--sets listed", "it needs deferred sets");
-  refuse(how.merge != explore::Merge::none, "--merge", "it merges the invariant itself, and a path is one flow of the method");
-  refuse(!how.limits.scope.empty(), "--scope", "the objects of a folded subtree are not counted; --k bounds its levels");
-  constexpr const char* kAliases = "a folded subtree admits null and every alias that the invariant admits";
+  refuse(how.merge != explore::Merge::none, "--merge",
+         "it merges the invariant itself, and a path is one flow of the method");
+  refuse(!how.limits.scope.empty(), "--scope",
+         "the objects of a folded subtree are not counted; --k bounds its levels");
+  constexpr const char* kAliases =
+      "a folded subtree admits null and every alias that the invariant admits";
   refuse(!what.regions.empty(), "--region", kAliases);
   refuse(!how.limits.symbolic_null, "--no-symbolic-null", kAliases);
   refuse(!how.limits.symbolic_alias, "--no-symbolic-alias", kAliases);

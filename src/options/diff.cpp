@@ -111,12 +111,15 @@ void settle_invariant(const CLI::App& command, Diff& into) {
   if (into.how.how.invariant != task::Invariant::unfold) return;
   if (into.how.certifies)
     throw CLI::ValidationError(
-        "a certificate cannot state the folded calls of --invariant unfold\n  hint: without --certify and --certificate, diff compares the "
+        "a certificate cannot state the folded calls of --invariant unfold\n  hint: without "
+        "--certify and --certificate, diff compares the "
         "unfolding with lazy initialization");
   for (const char* name : {"--random", "--sample", "--left", "--right", "--published-rule"})
-    if (command.count(name) > 0) throw CLI::ValidationError(fmt::format("{} and --invariant unfold exclude each other", name));
+    if (command.count(name) > 0)
+      throw CLI::ValidationError(fmt::format("{} and --invariant unfold exclude each other", name));
   if (into.how.how.limits.k == semantics::kUnbounded)
-    throw CLI::ValidationError("--k none: lazy initialization needs a bound on the levels of the invariant");
+    throw CLI::ValidationError(
+        "--k none: lazy initialization needs a bound on the levels of the invariant");
   check_invariant(into.what, into.how.how);
 }
 
@@ -142,9 +145,11 @@ void add_diff(CLI::App& diff, Diff& into) {
   add_whole(diff, "-j,--jobs", into.how.how.jobs, "Compare on N threads; the result is the same",
             kJobs);
   add_sets(diff, into.how.how);
-  static const std::map<std::string, task::Invariant> kInvariants{{"run", task::Invariant::run}, {"unfold", task::Invariant::unfold}};
+  static const std::map<std::string, task::Invariant> kInvariants{
+      {"run", task::Invariant::run}, {"unfold", task::Invariant::unfold}};
   add_choice(diff, "--invariant", into.how.how.invariant, kInvariants,
-             "Choose how the summary assumes the invariant of --assume-method (default run). With unfold, compare the flows and "
+             "Choose how the summary assumes the invariant of --assume-method (default run). With "
+             "unfold, compare the flows and "
              "results of the paths, on inputs of up to --k levels");
   add_whole(diff, "--sample", into.how.samples,
             "Compare only N sampled paths, which works at any --k, and exit with 0 if they agree",

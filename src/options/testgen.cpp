@@ -81,7 +81,9 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
       throw CLI::ValidationError(
           "--invariant guard: merged states do not tell which branches a test takes");
     if (into.how.how.invariant == task::Invariant::unfold)
-      throw CLI::ValidationError("--invariant unfold is for run, check, view, compare and diff\n  hint: run --witness gives an input for each of its paths");
+      throw CLI::ValidationError(
+          "--invariant unfold is for run, check, view, compare and diff\n  hint: run --witness "
+          "gives an input for each of its paths");
     if (!programs::may_be_java(into.what.program)) into.how.defects = testgen::Expected::exception;
     const bool by_contract = into.how.oracle == testgen::Oracle::contract;
     if (into.what.jml && !by_contract)

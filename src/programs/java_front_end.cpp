@@ -10,11 +10,12 @@
 #include <heapsum/programs/deadline.hpp>
 #include <heapsum/programs/omitted_fields.hpp>
 #include <heapsum/report/java_front_end.hpp>
+#include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/children.hpp>
 #include <heapsum/syntax/standard.hpp>
-#include <heapsum/syntax/assumptions.hpp>
 
 #include "contracts/regions.hpp"
+#include "java_roles.hpp"
 #include "read.hpp"
 
 namespace heapsum::programs {
@@ -55,6 +56,8 @@ class JavaTarget final : public report::JavaFrontEnd {
   }
 
   std::vector<std::string> missing_inputs() const override { return unknown_classes(target_); }
+
+  syntax::Roles roles() const override { return java_roles(target_.program, java_); }
 
   bool has_lawful_elements() const override {
     return java_.grounds.trusted.contains(assumptions::Trust::lawful_elements);

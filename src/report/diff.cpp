@@ -106,13 +106,16 @@ void write_disagreement(const DiffFindings& f, std::ostream& out) {
 }
 
 void write_ends(const DiffFindings& f, std::ostream& out) {
-  fmt::print(out, "{} of {} of {} {} one of {} of the unfolding, with the same flow and result\n", grouped(f.pairs),
-             counted(f.left_ended, "valid path"), f.left, f.pairs == 1 ? "takes" : "take", counted(f.right_ended, "path"));
+  fmt::print(out, "{} of {} of {} {} one of {} of the unfolding, with the same flow and result\n",
+             grouped(f.pairs), counted(f.left_ended, "valid path"), f.left,
+             f.pairs == 1 ? "takes" : "take", counted(f.right_ended, "path"));
   for (const std::string& reason : f.reasons) fmt::print(out, "  {}\n", reason);
   if (!f.to_accept.empty())
-    fmt::print(out, "  hint: with --accept {}, the two are related within these bounds\n", f.to_accept);
-  const char* agreement = f.verdict == kRelated ? "the two have the same flows and results"
-                                                : "within the accepted bounds, the two have the same flows and results";
+    fmt::print(out, "  hint: with --accept {}, the two are related within these bounds\n",
+               f.to_accept);
+  const char* agreement =
+      f.verdict == kRelated ? "the two have the same flows and results"
+                            : "within the accepted bounds, the two have the same flows and results";
   fmt::print(out, "{}\n", is_related(f.verdict) ? agreement : conclusion(f.verdict));
 }
 

@@ -110,7 +110,8 @@ class Cluster {
       for (const std::string& name : definition_texts(path_.log->definitions))
         text += "where " + dot_lines(name, kConditionWidth, "\\l");
     }
-    for (const FoldedCall& call : path_.folded) text += "folded " + dot_lines(shown(call), kConditionWidth, "\\l");
+    for (const FoldedCall& call : path_.folded)
+      text += "folded " + dot_lines(shown(call), kConditionWidth, "\\l");
     made_.bytes += text + "\"];\n";
   }
 

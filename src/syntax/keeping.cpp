@@ -38,8 +38,11 @@ ExprId copy_at(Program& program, ExprId of, Span where) {
 ExprId assertion_of(Program& program, ExprId assumption) {
   const ExprId condition = std::get<Assume>(program[assumption].node).condition;
   const auto* guarded = std::get_if<Or>(&program[condition].node);
-  const Method& invariant = program[std::get<Invoke>(program[guarded != nullptr ? guarded->right : condition].node).target];
-  const Span where = program.is_from_class_files() ? program[invariant.body].where : invariant.where;
+  const Method& invariant =
+      program[std::get<Invoke>(program[guarded != nullptr ? guarded->right : condition].node)
+                  .target];
+  const Span where =
+      program.is_from_class_files() ? program[invariant.body].where : invariant.where;
   const ExprId holds = copy_at(program, condition, where);
   const ExprId assertion = appended(program, {Assert{holds, Duty::invariant}, where, kTruth});
   program.kept.push_back(assertion);
@@ -52,7 +55,8 @@ void keep_invariants(Program& program) {
   if (!has_assumptions(program)) return;
   const ExprId at = *program.after_assuming;
   const auto wrapper = std::ranges::find_if(program.methods, [&](const Method& m) {
-    return m.role == Method::Role::wrapper && std::ranges::count(children(program[m.body].node), at) > 0;
+    return m.role == Method::Role::wrapper &&
+           std::ranges::count(children(program[m.body].node), at) > 0;
   });
   HS_CHECK(wrapper != program.methods.end());
   const std::string name = "result-of-entry";
@@ -61,7 +65,8 @@ void keep_invariants(Program& program) {
   const Expr call = program[at];
   std::vector<ExprId> steps;
   // Every wrapper has the parameters of the entry, so each assumption means the same in the innermost one.
-  for (const ExprId assumption : program.assumptions) steps.push_back(assertion_of(program, assumption));
+  for (const ExprId assumption : program.assumptions)
+    steps.push_back(assertion_of(program, assumption));
   steps.push_back(appended(program, {Variable{name, slot}, call.where, call.type}));
   const ExprId body = appended(program, {Begin{std::move(steps)}, call.where, call.type});
   const ExprId value = appended(program, call);

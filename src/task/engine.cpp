@@ -85,13 +85,16 @@ Engine::Engine(const syntax::Program& program, const Settings& settings,
 Engine::Engine(const Task& task, guard::Terms& terms, const solver::ChainOptions& options,
                std::function<bool()> is_out_of_work)
     : solver([&]() -> std::unique_ptr<solver::Solver> {
-        auto plain = solver_for(task.explored_program(), task.settings, of_machine(task), terms, options);
+        auto plain =
+            solver_for(task.explored_program(), task.settings, of_machine(task), terms, options);
         if (!task.unfolded) return plain;
-        auto unfolding = unfold::make_unfolder({task.program(), task.unfolded->plan, terms}, std::move(plain),
-                                               {task.bounds.k, options.limits, std::move(is_out_of_work)});
+        auto unfolding =
+            unfold::make_unfolder({task.program(), task.unfolded->plan, terms}, std::move(plain),
+                                  {task.bounds.k, options.limits, std::move(is_out_of_work)});
         unfolder = unfolding.get();
         return unfolding;
       }()),
-      machine(task.explored_program(), task.settings.mode.policy, of_machine(task), terms, *solver) {}
+      machine(task.explored_program(), task.settings.mode.policy, of_machine(task), terms,
+              *solver) {}
 
 }  // namespace heapsum::task

@@ -188,7 +188,9 @@ std::string hint_at_aliases(const Task& task, const report::Tail& tail, const Ru
       task.bounds.k, task.bounds.unwind);
 }
 
-bool is_stopped_by_limit(const report::Tail& tail) { return !tail.complete() && tail.stop != explore::Stop::interrupted; }
+bool is_stopped_by_limit(const report::Tail& tail) {
+  return !tail.complete() && tail.stop != explore::Stop::interrupted;
+}
 
 /// Its bounds mean something else, so no trial can compare it. The hint says what it does, and promises no speed.
 std::string hint_at_unfolding(const Task& task, const report::Tail& tail) {
@@ -203,8 +205,10 @@ std::string hint_at_unfolding(const Task& task, const report::Tail& tail) {
   drop(given.merge != explore::Merge::none && given.invariant != Invariant::guard, "--merge");
   drop(!given.limits.scope.empty(), "--scope");
   return fmt::format(
-      "heapsum: hint: --invariant unfold{} evaluates this invariant only where the method goes, and has one path for each flow of the "
-      "method; --k then counts the levels of the invariant's recursion\n", without);
+      "heapsum: hint: --invariant unfold{} evaluates this invariant only where the method goes, "
+      "and has one path for each flow of the "
+      "method; --k then counts the levels of the invariant's recursion\n",
+      without);
 }
 
 std::string hint_by_trials(const Task& task, const report::Tail& tail) {

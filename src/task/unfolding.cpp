@@ -13,16 +13,20 @@ namespace {
 
 Result<unfold::Plan, std::string> plan_for(const Task& task) {
   const syntax::Program& program = task.program();
-  if (limits_aliases(program)) return Failure{std::string("the program has regions or unshared fields")};
+  if (limits_aliases(program))
+    return Failure{std::string("the program has regions or unshared fields")};
   semantics::Bounds bounds = task.bounds;
   bounds.k = semantics::kUnbounded;
   if (const std::string_view need = semantics::deferred::obstacle(program, bounds); !need.empty())
     return Failure{fmt::format("the program needs listed sets, for {}", need)};
-  auto plan = unfold::plan_of(program);
-  if (plan) return std::move(plan).value();
   const auto source = task.target.front_end();
-  return Failure{fmt::format("the invariant {} (at {})", plan.error().reason,
-                             report::shown(report::describe(*source, plan.error().where)))};
+  auto plan = unfold::plan_of(program, source->roles());
+  if (plan) return std::move(plan).value();
+  const unfold::Misfit& misfit = plan.error();
+  const std::string subject = misfit.pass ? source->method_name(*misfit.pass) : "the method";
+  const report::PlaceInSource at = report::describe(*source, misfit.where);
+  return Failure{fmt::format("{} {}{}", subject, misfit.reason,
+                             at.line == 0 ? "" : " at " + report::shown(at))};
 }
 
 }  // namespace
@@ -30,7 +34,8 @@ Result<unfold::Plan, std::string> plan_for(const Task& task) {
 Task with_unfolding(Task task) {
   Settings& settings = task.settings;
   // A pass of `check` may ask for other settings than the user's.
-  if (!syntax::has_assumptions(task.program()) || settings.mode.policy != semantics::PolicyName::summary ||
+  if (!syntax::has_assumptions(task.program()) ||
+      settings.mode.policy != semantics::PolicyName::summary ||
       settings.merge != explore::Merge::none || settings.sets == Sets::listed) {
     settings.invariant = Invariant::run;
     return task;
@@ -38,12 +43,14 @@ Task with_unfolding(Task task) {
   auto plan = plan_for(task);
   if (plan) {
     Unfolded unfolded{syntax::without_assumptions(task.program()), std::move(plan).value()};
-    for (const syntax::MethodId m : unfolded.plan.invariants) unfolded.body.methods[m.index()].is_folded = true;
+    for (const syntax::MethodId m : unfolded.plan.invariants)
+      unfolded.body.methods[m.index()].is_folded = true;
     task.unfolded = std::make_shared<const Unfolded>(std::move(unfolded));
     return task;
   }
   task.why_not_unfolded = plan.error();
-  const bool may_merge = !settings.limits.branch_bound && !settings.limits.max_pc && task.program().by_contract.empty();
+  const bool may_merge = !settings.limits.branch_bound && !settings.limits.max_pc &&
+                         task.program().by_contract.empty();
   settings.invariant = may_merge ? Invariant::guard : Invariant::run;
   if (may_merge) settings.merge = explore::Merge::calls;
   return task;
@@ -51,7 +58,8 @@ Task with_unfolding(Task task) {
 
 explore::Keep confirming(const Task& task, unfold::Unfolder& unfolder) {
   // Even a path without a folded call may rest on a range, which holds only within the levels.
-  const bool is_bounded = task.bounds.k != semantics::kUnbounded && !task.unfolded->plan.recursions.empty();
+  const bool is_bounded =
+      task.bounds.k != semantics::kUnbounded && !task.unfolded->plan.recursions.empty();
   return [&unfolder, is_bounded](semantics::Config& c, explore::Result& note) {
     note.heaps_left_out |= is_bounded;
     if (!c.ended() || c.outcome().kind == semantics::OutcomeKind::infeasible) return true;
@@ -61,25 +69,24 @@ explore::Keep confirming(const Task& task, unfold::Unfolder& unfolder) {
   };
 }
 
-void add_folded(const Task& task, unfold::Unfolder& unfolder, const semantics::Config& ended, report::PathFinding& path) {
+void add_folded(const Task& task, unfold::Unfolder& unfolder, const semantics::Config& ended,
+                report::PathFinding& path) {
   const auto source = task.target.front_end();
   const unfold::Folded folded = unfolder.folded(
-      ended, {[&](syntax::MethodId m) {
-                const std::string name = source->method_name(m);
-                return name.substr(name.rfind('.', name.find('(')) + 1);
-              },
+      ended, {[&](syntax::MethodId m) { return source->method_name(m); },
               [&](syntax::ClassId of, syntax::FieldSlot f) { return source->field_name(of, f); },
               [&](const std::string& name) { return source->variable_name(name); }});
   for (const auto* calls : {&folded.calls, &folded.rechecks})
     for (const auto& [method, arguments, guard, result, levels] : *calls)
       path.folded.push_back({method, arguments, guard, result, levels, calls == &folded.rechecks});
-  if (folded.may_be_larger) set_left_out(path, report::BindingBound{fmt::format("--k {}", task.bounds.k), false});
+  if (folded.may_be_larger)
+    set_left_out(path, report::BindingBound{fmt::format("--k {}", task.bounds.k), false});
 }
 
 bool could_unfold(const Task& task) {
   const Limits& limits = task.settings.limits;
-  if (task.settings.invariant == Invariant::unfold || !task.why_not_unfolded.empty() || !syntax::has_assumptions(task.program()) ||
-      !limits.symbolic_null || !limits.symbolic_alias)
+  if (task.settings.invariant == Invariant::unfold || !task.why_not_unfolded.empty() ||
+      !syntax::has_assumptions(task.program()) || !limits.symbolic_null || !limits.symbolic_alias)
     return false;
   const auto plan = plan_for(task);
   return plan && !plan.value().recursions.empty();

@@ -17,7 +17,8 @@ Task with_unfolding(Task task);
 explore::Keep confirming(const Task& task, unfold::Unfolder& unfolder);
 
 /// Gives the path its folded calls, and says whether k may leave inputs out of it.
-void add_folded(const Task& task, unfold::Unfolder& unfolder, const semantics::Config& ended, report::PathFinding& path);
+void add_folded(const Task& task, unfold::Unfolder& unfolder, const semantics::Config& ended,
+                report::PathFinding& path);
 
 /// True if `--invariant unfold` would unfold a recursion of the task's invariant.
 bool could_unfold(const Task& task);

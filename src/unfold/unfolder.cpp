@@ -20,24 +20,41 @@ using semantics::Config;
 class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
  public:
   TraceUnfolder(Subjects subjects, std::unique_ptr<solver::Solver> of_traces, Limits limits)
-      : subjects_(subjects), inner_(std::move(of_traces)), traces_(*inner_->traces()), limits_(std::move(limits)) {}
+      : subjects_(subjects),
+        inner_(std::move(of_traces)),
+        traces_(*inner_->traces()),
+        limits_(std::move(limits)) {}
 
   // These do not depend on the invariant.
 
-  guard::Verdict ask(const guard::Path& path, Formula goal) override { return inner_->ask(path, goal); }
+  guard::Verdict ask(const guard::Path& path, Formula goal) override {
+    return inner_->ask(path, goal);
+  }
   void about(std::uint32_t place) override { inner_->about(place); }
-  std::vector<bool> refutes(const guard::Path& path, std::span<const Formula> goals) override { return inner_->refutes(path, goals); }
+  std::vector<bool> refutes(const guard::Path& path, std::span<const Formula> goals) override {
+    return inner_->refutes(path, goals);
+  }
   TraceOracle* traces() override { return this; }
   guard::TraceView& view() override { return traces_.view(); }
-  TermId representative(Trace& trace, TermId t) override { return traces_.representative(trace, t); }
+  TermId representative(Trace& trace, TermId t) override {
+    return traces_.representative(trace, t);
+  }
   guard::KindSet kinds(Trace& trace, TermId t) override { return traces_.kinds(trace, t); }
-  bool are_apart(Trace& trace, TermId a, TermId b) override { return traces_.are_apart(trace, a, b); }
-  guard::WriteId next_hit(Trace& trace, TermId t, guard::WriteId w) override { return traces_.next_hit(trace, t, w); }
-  Answer admits(Trace& trace, std::span<const Fact> facts) override { return traces_.admits(trace, facts); }
+  bool are_apart(Trace& trace, TermId a, TermId b) override {
+    return traces_.are_apart(trace, a, b);
+  }
+  guard::WriteId next_hit(Trace& trace, TermId t, guard::WriteId w) override {
+    return traces_.next_hit(trace, t, w);
+  }
+  Answer admits(Trace& trace, std::span<const Fact> facts) override {
+    return traces_.admits(trace, facts);
+  }
   Answer exceeds_bounds(Trace& trace) override { return traces_.exceeds_bounds(trace); }
   std::optional<Numbers> numbers(Trace& trace) override { return traces_.numbers(trace); }
   [[nodiscard]] bool may_refute_late() const override { return true; }
-  void set_reporting(bool is_reporting) override { traces_.set_reporting(is_reporting_ = is_reporting); }
+  void set_reporting(bool is_reporting) override {
+    traces_.set_reporting(is_reporting_ = is_reporting);
+  }
 
   [[nodiscard]] const Costs& costs() const override { return costs_; }
   [[nodiscard]] const solver::Stats& stats() const override {
@@ -56,8 +73,12 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
     });
   }
 
-  Answer admits_larger(Trace trace, std::optional<guard::Signature::Scope> scope) override { return traces_.admits_larger(std::move(trace), scope); }
-  [[nodiscard]] std::span<const guard::FieldName> fields_of_invariants() const override { return subjects_.plan.fields; }
+  Answer admits_larger(Trace trace, std::optional<guard::Signature::Scope> scope) override {
+    return traces_.admits_larger(std::move(trace), scope);
+  }
+  [[nodiscard]] std::span<const guard::FieldName> fields_of_invariants() const override {
+    return subjects_.plan.fields;
+  }
 
   std::vector<guard::Call::Ending> endings(const Trace& trace, const guard::Call& call) override {
     using enum guard::Call::Ending::Form;
@@ -65,11 +86,15 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
     return explored(trace, unknown, [&](Session& s) {
       const Scope scope(s.facts);
       Rechecks::Result result = s.mirror.recheck(call);
-      if (s.facts.refutes(s.logic.negated(s.mirror.ends_as(result, {holds})))) return std::vector<guard::Call::Ending>{{holds}};
+      if (s.facts.refutes(s.logic.negated(s.mirror.ends_as(result, {holds}))))
+        return std::vector<guard::Call::Ending>{{holds}};
       std::vector<guard::Call::Ending> all = unknown;
       result.sites.merge(std::set(s.derived_frames().sites()));
-      for (const Site& site : result.sites) all.push_back({error, static_cast<std::uint8_t>(site.kind), site.where.value});
-      std::erase_if(all, [&](const guard::Call::Ending& ending) { return s.facts.refutes(s.mirror.ends_as(result, ending)); });
+      for (const Site& site : result.sites)
+        all.push_back({error, static_cast<std::uint8_t>(site.kind), site.where.value});
+      std::erase_if(all, [&](const guard::Call::Ending& ending) {
+        return s.facts.refutes(s.mirror.ends_as(result, ending));
+      });
       return all;
     });
   }
@@ -82,12 +107,15 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
     if (is_reporting_) return;
     view().follow(trace);
     const TermId t = view().term_count() - 1;
-    const std::optional<TermId> same = explored(trace, std::optional<TermId>(), [&](Session& s) -> std::optional<TermId> {
-      const Expr own = s.mirror.reference(t);
-      for (const Expr& other : s.calls.compared_with(own))
-        if (const auto y = s.mirror.term_of(other); y && *y < t && s.facts.refutes(s.logic.negated(s.logic.same(own, other)))) return y;
-      return std::nullopt;
-    });
+    const std::optional<TermId> same =
+        explored(trace, std::optional<TermId>(), [&](Session& s) -> std::optional<TermId> {
+          const Expr own = s.mirror.reference(t);
+          for (const Expr& other : s.calls.compared_with(own))
+            if (const auto y = s.mirror.term_of(other);
+                y && *y < t && s.facts.refutes(s.logic.negated(s.logic.same(own, other))))
+              return y;
+          return std::nullopt;
+        });
     if (!same) return;
     const Fact fact{Fact::Form::same, t, *same};
     if (!traces_.contradicts(trace, {&fact, 1})) view().append(trace, fact);
@@ -96,16 +124,20 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
   std::array<Branch, 2> decide(Trace trace, const guard::Path& path, Formula f) override {
     const Trace before{trace.newest};
     std::array<Branch, 2> sides = traces_.decide(std::move(trace), path, f);
-    if (is_reporting_ || sides[0].answer == Answer::unsat || sides[1].answer == Answer::unsat) return sides;
+    if (is_reporting_ || sides[0].answer == Answer::unsat || sides[1].answer == Answer::unsat)
+      return sides;
     view().follow(before);
     const std::optional<Fact> fact = view().fact_of(f);
-    const bool is_alias_test = fact && fact->form != Fact::Form::among && fact->b != guard::kNullTerm;
-    const std::optional<std::size_t> refuted = explored(before, std::optional<std::size_t>(), [&](Session& s) { return refuted_side(s, f); });
+    const bool is_alias_test =
+        fact && fact->form != Fact::Form::among && fact->b != guard::kNullTerm;
+    const std::optional<std::size_t> refuted = explored(
+        before, std::optional<std::size_t>(), [&](Session& s) { return refuted_side(s, f); });
     if (!refuted) return sides;
     sides[*refuted] = {.path = path};
     // The other side is not asked for, so a path without any input could go on for ever.
     constexpr std::uint32_t kLongTrace = 1000;
-    if (before.newest->size > kLongTrace && explored(before, false, [](Session& s) { return s.facts.check() == Answer::unsat; }))
+    if (before.newest->size > kLongTrace &&
+        explored(before, false, [](Session& s) { return s.facts.check() == Answer::unsat; }))
       sides[1 - *refuted] = {.path = path};
     sides[1 - *refuted].is_shown = !is_alias_test;
     return sides;
@@ -128,17 +160,25 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
   }
 
   /// Z3's models depend on all that a context has seen, so each input gets a context of its own.
-  std::optional<semantics::InputHeap> input_of(const Config& ended, const solver::Limits& limits, std::optional<std::size_t> most) override {
+  std::optional<semantics::InputHeap> input_of(const Config& ended, const solver::Limits& limits,
+                                               std::optional<std::size_t> most) override {
     std::unique_ptr<Session> own;
-    return in_session(own, {{limits_.levels, limits}, for_reports_, ended.trace, Session::Use::witness}, std::optional<semantics::InputHeap>(), [&](Session& s) { return completed_input(s, most); });
+    return in_session(own,
+                      {{limits_.levels, limits}, for_reports_, ended.trace, Session::Use::witness},
+                      std::optional<semantics::InputHeap>(),
+                      [&](Session& s) { return completed_input(s, most); });
   }
 
   Folded folded(const Config& ended, const Names& names) override {
-    return reported(ended.trace, Folded{.may_be_larger = true}, [&](Session& s) { return folded_calls(s, names); });
+    return reported(ended.trace, Folded{.may_be_larger = true},
+                    [&](Session& s) { return folded_calls(s, names); });
   }
 
-  Answer takes(const Config& ended, const semantics::InputHeap& input, const semantics::Value& returned) override {
-    return explored(ended.trace, Answer::unknown, [&](Session& s) { return takes_input(s, input, {ended.outcome().value, returned}); });
+  Answer takes(const Config& ended, const semantics::InputHeap& input,
+               const semantics::Value& returned) override {
+    return explored(ended.trace, Answer::unknown, [&](Session& s) {
+      return takes_input(s, input, {ended.outcome().value, returned});
+    });
   }
 
  private:
@@ -151,10 +191,13 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
 
   /// Returns `otherwise` if Z3 was interrupted, or the path has what the facts cannot say. The session is then started again.
   template <typename T, typename Ask>
-  T in_session(std::unique_ptr<Session>& session, const Setting& setting, T otherwise, const Ask& ask) {
+  T in_session(std::unique_ptr<Session>& session, const Setting& setting, T otherwise,
+               const Ask& ask) {
     if (setting.limits.of_solver.budget.is_over()) return otherwise;
     try {
-      if (!session) session = std::make_unique<Session>(subjects_, view(), setting.limits, setting.costs, ranges_, setting.use);
+      if (!session)
+        session = std::make_unique<Session>(subjects_, view(), setting.limits, setting.costs,
+                                            ranges_, setting.use);
       if (!ranges_ && !session->facts.is_stopped()) ranges_ = session->ranges.table();
       session->mirror.follow(setting.trace);
       return ask(*session);
@@ -179,7 +222,8 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
     solver::Limits limits = limits_.of_solver;
     limits.budget = limits.budget.extended(kMoment);
     limits.budget.account = nullptr;
-    return in_session(reporting_, {{limits_.levels, limits}, for_reports_, trace}, std::move(otherwise), ask);
+    return in_session(reporting_, {{limits_.levels, limits}, for_reports_, trace},
+                      std::move(otherwise), ask);
   }
 
   /// The order of the queries depends on the test alone, since a path without any valid input refutes both sides.
@@ -207,7 +251,8 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
 
 }  // namespace
 
-std::unique_ptr<Unfolder> make_unfolder(Subjects subjects, std::unique_ptr<solver::Solver> of_traces, Limits limits) {
+std::unique_ptr<Unfolder> make_unfolder(Subjects subjects,
+                                        std::unique_ptr<solver::Solver> of_traces, Limits limits) {
   return std::make_unique<TraceUnfolder>(subjects, std::move(of_traces), std::move(limits));
 }
 

@@ -44,6 +44,15 @@ struct Outcome {
   Heap heap{};              // the input objects keep their numbers
 };
 
+/// An invariant that must be true when the call has returned. Otherwise an AssertionError is thrown at this source location.
+struct KeptInvariant {
+  std::string owner{}, name{}, file{};
+  std::uint32_t line = 0;
+  bool is_static = false;
+  std::vector<std::size_t>
+      operands{};  // 0 is the receiver of the call, and 1 its first argument; a null receiver is skipped
+};
+
 struct Scenario {
   Heap input{};
   std::vector<GivenResults> given{};
@@ -51,6 +60,7 @@ struct Scenario {
   /// If the call is that of a driver: the Java that it executes.
   std::vector<std::string> statements{};
   Outcome outcome{};
+  std::vector<KeptInvariant> kept{};
 };
 
 /// The calls of a generated entry, which take its parameters in turn.

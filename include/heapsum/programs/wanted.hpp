@@ -53,9 +53,9 @@ struct Wanted {
   std::string encoding{};       // of text files without a byte order mark; empty: UTF-8
   std::vector<std::string> more{};                // further files, folders, jars and packages
   std::vector<std::string> include{}, exclude{};  // patterns of packages, classes and methods
-  bool keeps_invariants = false;                  // those of `assumed` must hold after the entry too
-  std::string class_path_file{};                  // has more of the class path
-  Budget budget{};                                // stops javac and lowering; it has no deadline
+  bool keeps_invariants = false;  // those of `assumed` must hold after the entry too
+  std::string class_path_file{};  // has more of the class path
+  Budget budget{};                // stops javac and lowering; it has no deadline
   lower::InputUse input_use = lower::InputUse::symbolic;
   bool has_lawful_elements = false;  // --elements lawful
   /// The classes that --scope or a heap file names, as they are written. They stay inputs beside lawful elements.

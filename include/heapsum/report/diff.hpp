@@ -78,7 +78,8 @@ struct DiffFindings {
   std::string
       to_accept{};  // the value of --accept, if only cuts keep the policies from being related
   std::optional<CertifiedPaths> certified{};
-  bool compares_ends = false;  // of paths, for an unfolded invariant; a pair is then a lazy path with its path
+  bool compares_ends =
+      false;  // of paths, for an unfolded invariant; a pair is then a lazy path with its path
 };
 
 /// The result of `diff --random`.

@@ -223,7 +223,7 @@ struct FoldedCall {
   std::string guard;                    // empty: it is made whenever its root is not null
   std::string result;                   // empty unless the path fixes it
   std::optional<std::uint32_t> levels;  // that the subtree may have; unset: any number
-  bool is_on_changed_heap = false;      // the method has made the call, and its result splits the path
+  bool is_on_changed_heap = false;  // the method has made the call, and its result splits the path
 };
 
 /// "ok(this.root.left, null) = true, up to 2 levels"
@@ -295,8 +295,8 @@ struct Stats {
   std::map<std::string, std::uint64_t>
       search{};  // of inputs that satisfy the invariant; empty: none was made
   std::map<std::string, std::uint64_t> unfolding{};  // empty unless the invariant is unfolded
-  std::map<std::string, std::uint64_t> queries;  // by who answered
-  std::map<std::string, std::uint64_t> rules;    // how often each fired; only those that did
+  std::map<std::string, std::uint64_t> queries;      // by who answered
+  std::map<std::string, std::uint64_t> rules;        // how often each fired; only those that did
   double seconds = 0, solver_seconds = 0;
   std::map<std::string, double> seconds_by;    // of the solvers; for people only
   std::map<std::string, std::uint64_t> parts;  // of numbers, by who answered them; for people only

@@ -12,6 +12,7 @@
 #include <heapsum/report/findings.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/semantics/input_heap.hpp>
+#include <heapsum/syntax/roles.hpp>
 
 namespace heapsum::report {
 
@@ -86,6 +87,8 @@ class FrontEnd {
   [[nodiscard]] virtual bool has_lawful_elements() const { return false; }
   /// Returns advice on the inputs for a run that a limit has stopped; empty if there is none.
   [[nodiscard]] virtual std::string advice_on_inputs() const { return {}; }
+  /// Returns the generated parts that an unfolded invariant may pass over.
+  [[nodiscard]] virtual syntax::Roles roles() const { return {}; }
   /// Returns what a concrete run has printed.
   [[nodiscard]] virtual Output output_of(const semantics::Config&) const { return {}; }
 

@@ -231,7 +231,7 @@ struct Program {
       unfit{};  // which of the invariants to be assumed say nothing of the entry
   std::vector<ExprId> assumptions{};       // of the others: each (assume e) before the entry
   std::optional<ExprId> after_assuming{};  // what follows them: the call of what the entry was
-  std::vector<ExprId> kept{};              // each (assert e) that repeats an assumption after that call
+  std::vector<ExprId> kept{};  // each (assert e) that repeats an assumption after that call
   std::map<ExprId, std::string>
       written{};                  // of clauses and their parts: the text that they came from
   std::vector<ExprId> allowed{};  // each (throw x) that passes on what the entry's contract allows

@@ -20,6 +20,8 @@ struct Roles {
   std::set<ClassId> builders{};
   /// Static methods that box a number, each with the field that holds it.
   std::map<MethodId, FieldSlot> boxers{};
+  /// Methods whose result is always negative (-1) or always positive (1), which a solver would find hard to see.
+  std::map<MethodId, int> signs{};
 };
 
 }  // namespace heapsum::syntax

@@ -59,10 +59,12 @@ struct Plan {
   syntax::Roles roles{};
 };
 
-/// Why an invariant has no plan. The reason completes "the invariant …".
+/// Why an invariant has no plan. The reason is a sentence without its subject.
 struct Misfit {
   std::string reason;
   syntax::ExprId where{};
+  std::optional<syntax::MethodId>
+      pass{};  // the subject, a method of the invariant; unset: the method under test
 };
 
 /// Requires: the program has assumptions.

@@ -32,15 +32,16 @@ struct Names {
 struct FoldedCall {
   std::string method;
   std::vector<std::string> arguments;
-  std::string guard;                    // empty: the invariant makes it whenever its root is not null
-  std::string result;                   // empty unless the path fixes it
+  std::string guard;   // empty: the invariant makes it whenever its root is not null
+  std::string result;  // empty unless the path fixes it
   std::optional<std::uint32_t> levels;  // that its subtree may have; unset: any number
 };
 
 struct Folded {
   std::vector<FoldedCall> calls{};
-  std::vector<FoldedCall> rechecks{};  // of an invariant on the changed heap, where they split the path
-  bool may_be_larger = false;          // an input with more levels may take the path
+  std::vector<FoldedCall>
+      rechecks{};              // of an invariant on the changed heap, where they split the path
+  bool may_be_larger = false;  // an input with more levels may take the path
 };
 
 class Unfolder : public solver::Solver {
@@ -49,7 +50,9 @@ class Unfolder : public solver::Solver {
   virtual guard::Answer confirm(const semantics::Config& ended) = 0;
   /// Returns such an input, which depends on the path alone. The limits replace those of the exploration. The search gives up
   /// once it has unfolded more than so many further subtrees.
-  virtual std::optional<semantics::InputHeap> input_of(const semantics::Config& ended, const solver::Limits& limits, std::optional<std::size_t> most) = 0;
+  virtual std::optional<semantics::InputHeap> input_of(const semantics::Config& ended,
+                                                       const solver::Limits& limits,
+                                                       std::optional<std::size_t> most) = 0;
   virtual Folded folded(const semantics::Config& ended, const Names& names) = 0;
   /// Is the input valid within the levels, does it take the path, and does the path then return this value, if it returns?
   virtual guard::Answer takes(const semantics::Config& ended, const semantics::InputHeap& input,
@@ -65,6 +68,7 @@ struct Subjects {
   const Plan& plan;
   const guard::Terms& terms;
 };
-std::unique_ptr<Unfolder> make_unfolder(Subjects subjects, std::unique_ptr<solver::Solver> of_traces, Limits limits);
+std::unique_ptr<Unfolder> make_unfolder(Subjects subjects,
+                                        std::unique_ptr<solver::Solver> of_traces, Limits limits);
 
 }  // namespace heapsum::unfold

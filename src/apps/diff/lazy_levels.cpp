@@ -27,7 +27,8 @@ LazyLevels::LazyLevels(const task::Task& unfolded)
     : unfolded_(unfolded),
       lazy_(lazy_task(unfolded)),
       desk_(lazy_),
-      unbounded_(lazy_.program(), semantics::PolicyName::lazy, without_unwind(lazy_.bounds), desk_.terms(), desk_.solver()) {}
+      unbounded_(lazy_.program(), semantics::PolicyName::lazy, without_unwind(lazy_.bounds),
+                 desk_.terms(), desk_.solver()) {}
 
 bool LazyLevels::note_level(State& s, syntax::ExprId at) const {
   const std::vector<unfold::Recursion>& recursions = unfolded_.unfolded->plan.recursions;
@@ -35,13 +36,15 @@ bool LazyLevels::note_level(State& s, syntax::ExprId at) const {
   std::erase_if(s.activations, [&](const Activation& a) { return a.depth > depth; });
   for (unfold::RecursionId id = 0; id < recursions.size(); ++id) {
     if (unfold::start_of(lazy_.program(), recursions[id]) != at) continue;
-    const semantics::Value& root = s.config.env[recursions[id].parameters[recursions[id].root].slot];
+    const semantics::Value& root =
+        s.config.env[recursions[id].parameters[recursions[id].root].slot];
     Activation own{depth, id, std::get<semantics::Reference>(root).location(), 1};
     if (!s.activations.empty()) {
       // A recursion that is active on this root has come back to it through a field.
-      const bool stays = s.activations.back().root == own.root && std::ranges::none_of(s.activations, [&](const Activation& a) {
-        return a.recursion == id && a.root == own.root;
-      });
+      const bool stays = s.activations.back().root == own.root &&
+                         std::ranges::none_of(s.activations, [&](const Activation& a) {
+                           return a.recursion == id && a.root == own.root;
+                         });
       own.level = s.activations.back().level + (stays ? 0 : 1);
     }
     if (!own.root.is_null() && own.level > unfolded_.bounds.k) return false;
@@ -60,8 +63,10 @@ bool LazyLevels::note_position(State& s) const {
       const auto& loop = unfolded_.unfolded->plan.recursions[a.recursion].loop;
       if (!loop) return a.depth > depth;
       const auto* jump = std::get_if<semantics::Jump>(&c.control);
-      const auto* to = jump != nullptr ? std::get_if<syntax::Goto>(&lazy_.program()[jump->at].node) : nullptr;
-      return a.depth > depth || (to != nullptr && to->blocks == loop->head.owner && a.depth == depth && !loop->blocks.contains(to->target));
+      const auto* to =
+          jump != nullptr ? std::get_if<syntax::Goto>(&lazy_.program()[jump->at].node) : nullptr;
+      return a.depth > depth || (to != nullptr && to->blocks == loop->head.owner &&
+                                 a.depth == depth && !loop->blocks.contains(to->target));
     });
     if (s.phase != State::Phase::method && depth <= s.depth) s.phase = State::Phase::method;
     return true;
@@ -70,11 +75,13 @@ bool LazyLevels::note_position(State& s) const {
   if (s.phase == State::Phase::recheck) return true;
   const auto* call = depth > 0 ? std::get_if<semantics::PopTo>(&c.kont.top()) : nullptr;
   const auto is_try = [](const semantics::Frame& k) {
-    return std::holds_alternative<semantics::TryOf>(k) || std::holds_alternative<semantics::FinallyOf>(k);
+    return std::holds_alternative<semantics::TryOf>(k) ||
+           std::holds_alternative<semantics::FinallyOf>(k);
   };
   if (std::ranges::count(lazy_.program().assumptions, eval->expr) > 0) {
     std::tie(s.phase, s.depth) = std::pair(State::Phase::assumption, depth);
-  } else if (call != nullptr && unfolded_.unfolded->body[call->callee].is_folded && c.kont.newest_where(is_try) == nullptr) {
+  } else if (call != nullptr && unfolded_.unfolded->body[call->callee].is_folded &&
+             c.kont.newest_where(is_try) == nullptr) {
     std::tie(s.phase, s.depth, s.since) = std::tuple(State::Phase::recheck, depth - 1, c.steps);
   }
   return true;
@@ -86,7 +93,8 @@ void LazyLevels::step(State& s, std::vector<State>& waiting) {
   const explore::FlowDigest before = s.flow;
   const auto note_decisions = [&](State& one) {
     one.flow = before;
-    for (const semantics::Event& e : is_of_method ? one.config.history.events_after(events) : std::vector<semantics::Event>{})
+    for (const semantics::Event& e :
+         is_of_method ? one.config.history.events_after(events) : std::vector<semantics::Event>{})
       one.flow = one.flow.then(e);
   };
   std::vector<Config> forks;
@@ -107,20 +115,25 @@ explore::Result LazyLevels::explore(const OnPath& on_path) {
   for (Config& c : desk_.machine().start()) waiting.insert(waiting.begin(), {std::move(c)});
   const auto is_stopped = [&] {
     result.stop = explore::stop_at(budget.reached());
-    if (budget.is_out_of_work && budget.is_out_of_work(result.steps)) result.stop = explore::Stop::max_work;
+    if (budget.is_out_of_work && budget.is_out_of_work(result.steps))
+      result.stop = explore::Stop::max_work;
     result.unexplored = waiting.size() + 1;
     return result.stop != explore::Stop::finished;
   };
   while (!waiting.empty()) {
     State s = std::move(waiting.back());
     waiting.pop_back();
-    const auto is_endless = [&] { return s.phase == State::Phase::recheck && s.config.steps - s.since > kMostStepsOfRecheck; };
+    const auto is_endless = [&] {
+      return s.phase == State::Phase::recheck && s.config.steps - s.since > kMostStepsOfRecheck;
+    };
     while (!s.config.ended() && !is_endless() && note_position(s)) {
       if (++result.steps % kStepsBetweenLooks == 0 && is_stopped()) return result;
       step(s, waiting);
     }
     if (!s.config.ended() && is_endless()) ++endless_;
-    if (!s.config.ended() || s.phase == State::Phase::assumption || s.config.outcome().kind == semantics::OutcomeKind::infeasible) continue;
+    if (!s.config.ended() || s.phase == State::Phase::assumption ||
+        s.config.outcome().kind == semantics::OutcomeKind::infeasible)
+      continue;
     if (is_stopped() || !on_path(s.config, s.flow)) return result;
   }
   result.unexplored = 0;

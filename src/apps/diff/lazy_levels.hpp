@@ -35,8 +35,8 @@ class LazyLevels {
     semantics::Config config;
     explore::FlowDigest flow{};
     Phase phase = Phase::method;
-    std::size_t depth = 0;       // of the continuation to which that phase returns
-    std::uint64_t since = 0;     // the steps before it
+    std::size_t depth = 0;    // of the continuation to which that phase returns
+    std::uint64_t since = 0;  // the steps before it
     std::vector<Activation> activations{};
   };
 

@@ -53,7 +53,10 @@ int diff_program(const options::Diff& options, diff::Settings how, RunBudget& bu
   if (how.how.invariant == task::Invariant::unfold) {
     const task::Task task = task::task_of(target.value(), how.how).value();
     if (!task.unfolded)
-      return complain(fmt::format("heapsum: error: --invariant unfold does not apply, because {}\n  hint: without it, diff runs the invariant\n", task.why_not_unfolded), kUsage);
+      return complain(fmt::format("heapsum: error: --invariant unfold does not apply, because {}\n "
+                                  " hint: without it, diff runs the invariant\n",
+                                  task.why_not_unfolded),
+                      kUsage);
   }
   const auto opened = open_reports(options, {options.what.program});
   if (!opened) return complain(opened.error(), kUsage);

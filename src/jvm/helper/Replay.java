@@ -37,6 +37,7 @@ final class Replay {
   private final Map<Integer, Made> made = new HashMap<>();
   private final List<String[]> statics = new ArrayList<>();
   private final List<String> arguments = new ArrayList<>();
+  private final List<String[]> kept = new ArrayList<>();
   private final Keys keys = new Keys(this::isStub);
   private Object result;
   private Throwable exception;
@@ -174,6 +175,7 @@ final class Replay {
         case "is": last.is = line; break;
         case "static": statics.add(line); break;
         case "argument": arguments.add(line[1]); break;
+        case "kept": kept.add(line); break;
         default: break;
       }
     for (Made m : made.values())
@@ -422,12 +424,34 @@ final class Replay {
     if (!call[4].equals("static") && receiver == null) throw new IllegalStateException("no receiver");
     try {
       result = invoke(method, receiver, values);
+      for (String[] invariant : kept) assertKept(invariant, receiver, values);
     } catch (Throwable thrown) {
       exception = thrown;
     }
     if (Unknown.Answers.failure != null) exception = Unknown.Answers.failure;
     if (exception == null) return "returned";
     return keys.failsAlike(exception) ? "cannot add a key whose own code fails" : threw(exception);
+  }
+
+  /** The words are: kept, class, method, static or virtual, file, line, and the numbers of the operands. */
+  private void assertKept(String[] words, Object receiver, Object[] values) throws Throwable {
+    Object[] operands = new Object[words.length - 6];
+    for (int i = 0; i < operands.length; ++i) {
+      int number = Integer.parseInt(words[6 + i]);
+      operands[i] = number == 0 ? receiver : values[number - 1];
+    }
+    boolean isStatic = words[3].equals("static");
+    if (!isStatic && operands[0] == null) return;
+    Object[] given = isStatic ? operands : new Object[0];
+    for (Method m : named(words[1]).getDeclaredMethods())
+      if (m.getName().equals(words[2]) && m.getParameterCount() == given.length && m.getReturnType() == boolean.class) {
+        if ((Boolean) invoke(m, isStatic ? null : operands[0], given)) return;
+        AssertionError broken = new AssertionError(words[2] + " is false");
+        String owner = m.getDeclaringClass().getName();
+        broken.setStackTrace(new StackTraceElement[] {new StackTraceElement(owner, words[2], words[4], Integer.parseInt(words[5]))});
+        throw broken;
+      }
+    throw new IllegalStateException("no invariant " + words[2]);
   }
 
   /** A method handle reaches private code of the JDK too, but each new signature makes the JVM generate classes. */

@@ -43,7 +43,9 @@ void add_effects(CLI::App& effects, Effects& into) {
       throw CLI::ValidationError(
           "--entry is required: it names the method whose effects are shown");
     if (into.how.how.invariant == task::Invariant::unfold)
-      throw CLI::ValidationError("--invariant unfold is for run, check, view, compare and diff\n  hint: run shows the writes of each of its paths");
+      throw CLI::ValidationError(
+          "--invariant unfold is for run, check, view, compare and diff\n  hint: run shows the "
+          "writes of each of its paths");
     check_invariant(into.what, into.how.how);
     check_merge(into.how.how);
     check_contracts(into.what, into.how.how);

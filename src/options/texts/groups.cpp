@@ -59,7 +59,8 @@ constexpr auto kUsualOptions = std::to_array<OptionList>({
 /// By title.
 constexpr auto kTopics = std::to_array<OptionList>({
     {"Program and assumptions",
-     "--entry --class --class-path --jdk --encoding --assume-method --invariant --keeps --find-invariants "
+     "--entry --class --class-path --jdk --encoding --assume-method --invariant --keeps "
+     "--find-invariants "
      "--region --no-symbolic-null --no-symbolic-alias --unknown --implementation --raw-library "
      "--elements --inputs --heap --include --exclude --class-path-file"},
     {"Contracts", "--contracts --by-contract --modular --nullable-by-default --oracle"},

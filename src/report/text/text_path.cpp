@@ -316,7 +316,9 @@ void write_writes(Block& block, const PathLog& log) {
 void write_bounds(const PathFinding& path, const Ink& ink, std::string& out) {
   Block block("bound", ink, out);
   // A folded call says itself how many levels it has.
-  if (const auto& bound = path.left_out_by; bound && std::ranges::none_of(path.folded, [](const FoldedCall& c) { return c.levels.has_value(); }))
+  if (const auto& bound = path.left_out_by;
+      bound &&
+      std::ranges::none_of(path.folded, [](const FoldedCall& c) { return c.levels.has_value(); }))
     block.lines((bound->is_certain ? "larger inputs are left out of this path by "
                                    : "larger inputs may be left out of this path by ") +
                     bound->option,

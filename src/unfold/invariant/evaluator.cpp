@@ -29,7 +29,8 @@ class Evaluator {
   }
 
   Expr invoked(MethodId m, const Exprs& arguments) {
-    const auto recursion = recursion_of([&](const Recursion& r) { return r.method == m && !r.loop; });
+    const auto recursion =
+        recursion_of([&](const Recursion& r) { return r.method == m && !r.loop; });
     return recursion ? called(*recursion, arguments)[0] : body_of(m, arguments);
   }
 
@@ -46,12 +47,14 @@ class Evaluator {
   class Activation {
    public:
     Activation(Evaluator& e, MethodId m)
-        : e_(e), caller_(e.state_), jumps_(std::exchange(e.jumps_, {})) {
+        : e_(e), caller_(e.state_), jumps_(std::exchange(e.jumps_, {})), pass_(e.pass_) {
+      if (!e.program_[m].is_library || !e.pass_) e.pass_ = m;
       e.state_.locals.assign(e.program_[m].locals, std::nullopt);
     }
     ~Activation() {
       e_.state_ = caller_;
       e_.jumps_.swap(jumps_);
+      e_.pass_ = pass_;
     }
     Activation(const Activation&) = delete;
     Activation& operator=(const Activation&) = delete;
@@ -60,9 +63,12 @@ class Evaluator {
     Evaluator& e_;
     State caller_;
     Jumps jumps_;
+    std::optional<MethodId> pass_;
   };
 
-  [[noreturn]] void refuse(std::string reason) const { throw Misfit{std::move(reason), at_}; }
+  [[noreturn]] void refuse(std::string reason) const {
+    throw Misfit{std::move(reason), at_, pass_};
+  }
   [[nodiscard]] bool is_dead() const { return is(state_.guard, logic_.no); }
   [[nodiscard]] syntax::Type type_of(ExprId e) const { return program_[e].type; }
 
@@ -73,7 +79,8 @@ class Evaluator {
     const ExprId outer = std::exchange(at_, e);
     if (++depth_ > kMostDepth || ++steps_ > kMostSteps) refuse("is too large to be merged");
     if (type_of(e).is_floating()) refuse("computes with floating-point numbers");
-    const Expr result = std::visit([this](const auto& node) { return Expr(of(node)); }, program_[e].node);
+    const Expr result =
+        std::visit([this](const auto& node) { return Expr(of(node)); }, program_[e].node);
     --depth_;
     at_ = outer;
     return is_dead() ? logic_.default_of(type_of(e)) : result;
@@ -89,10 +96,11 @@ class Evaluator {
   }
 
   Expr is_null(const Expr& r) {
-    if (kind_of(r) == Z3_OP_ITE) return logic_.choose(r.arg(0), is_null(r.arg(1)), is_null(r.arg(2)));
+    if (kind_of(r) == Z3_OP_ITE)
+      return logic_.choose(r.arg(0), is_null(r.arg(1)), is_null(r.arg(2)));
     if (is(r, logic_.null)) return logic_.yes;
-    const bool is_object = is(r, logic_.self) || is(r, logic_.printed) || (root_ && is(r, *root_)) ||
-                           (hooks_.is_object && hooks_.is_object(r));
+    const bool is_object = is(r, logic_.self) || is(r, logic_.printed) ||
+                           (root_ && is(r, *root_)) || (hooks_.is_object && hooks_.is_object(r));
     return is_object ? logic_.no : state_.simplified(logic_, logic_.same(r, logic_.null));
   }
 
@@ -131,7 +139,9 @@ class Evaluator {
   Expr of(const syntax::Text&) const { return logic_.printed; }
   Expr of(const syntax::Not& e) { return logic_.negated(value(e.operand)); }
   Expr of(const syntax::Unary& e) { return computed(logic_, e, type_of(at_), value(e.operand)); }
-  Expr of(const syntax::Convert& e) { return computed(logic_, e, type_of(e.operand), value(e.operand)); }
+  Expr of(const syntax::Convert& e) {
+    return computed(logic_, e, type_of(e.operand), value(e.operand));
+  }
 
   Expr of(const syntax::Compare& e) {
     const Expr a = value(e.left), b = value(e.right);
@@ -140,7 +150,8 @@ class Evaluator {
 
   Expr of(const syntax::Arithmetic& e) {
     const Expr a = value(e.left), b = value(e.right);
-    if (!is_dead() && may_fail(e)) fail_if(logic_.same(b, logic_.number(0)), OutcomeKind::division_by_zero);
+    if (!is_dead() && may_fail(e))
+      fail_if(logic_.same(b, logic_.number(0)), OutcomeKind::division_by_zero);
     if (is_dead()) return logic_.no;
     const Expr result = computed(logic_, e, type_of(at_), {a, b});
     const Expr exact = unwrapped(result);
@@ -190,17 +201,21 @@ class Evaluator {
   Expr chosen(ExprId test, const Then& then, const Else& otherwise) {
     const Expr condition = value(test);
     if (is_dead()) return logic_.no;
-    return branch(condition, [&] { return Exprs{then()}; }, [&] { return Exprs{otherwise()}; })[0];
+    return branch(
+        condition, [&] { return Exprs{then()}; }, [&] { return Exprs{otherwise()}; })[0];
   }
 
   Expr of(const syntax::If& e) {
-    return chosen(e.condition, [&] { return value(e.then_branch); }, [&] { return value(e.else_branch); });
+    return chosen(
+        e.condition, [&] { return value(e.then_branch); }, [&] { return value(e.else_branch); });
   }
   Expr of(const syntax::And& e) {
-    return chosen(e.left, [&] { return value(e.right); }, [&] { return logic_.no; });
+    return chosen(
+        e.left, [&] { return value(e.right); }, [&] { return logic_.no; });
   }
   Expr of(const syntax::Or& e) {
-    return chosen(e.left, [&] { return logic_.yes; }, [&] { return value(e.right); });
+    return chosen(
+        e.left, [&] { return logic_.yes; }, [&] { return value(e.right); });
   }
 
   Expr checked(ExprId condition, OutcomeKind otherwise) {
@@ -214,6 +229,12 @@ class Evaluator {
   /// Nothing catches the exception, so the code that builds it does not matter.
   Expr of(const syntax::Throw&) {
     fail_if(logic_.yes, OutcomeKind::exception);
+    return logic_.null;
+  }
+
+  /// A plan exists only if the types exclude it.
+  Expr of(const syntax::Unsupported&) {
+    fail_if(logic_.yes, OutcomeKind::unsupported);
     return logic_.null;
   }
 
@@ -255,7 +276,9 @@ class Evaluator {
   /// Runs the blocks of one iteration of the loop, or all blocks. Returns the states that end with a value.
   std::vector<Valued> run_blocks(ExprId owner, const syntax::Blocks& e, const Loop* within) {
     std::vector<Valued> ends;
-    const auto is_own = [&](std::uint32_t i) { return within == nullptr || within->blocks.contains(i); };
+    const auto is_own = [&](std::uint32_t i) {
+      return within == nullptr || within->blocks.contains(i);
+    };
     const auto is_head = [&](Label l) { return within != nullptr && within->head == l; };
     for (std::uint32_t i = 0; i < e.blocks.size(); ++i) {
       if (!is_own(i) || !land({owner, i})) continue;
@@ -303,7 +326,11 @@ class Evaluator {
     const Loop& loop = *recursion.loop;
     const ExprId owner = loop.head.owner;
     if (const auto* e = std::get_if<syntax::While>(&program_[owner].node)) {
-      chosen(e->condition, [&] { return value(e->body), jump(loop.head); }, [&] { return jump({owner, 1}); });
+      chosen(
+          e->condition, [&] { return value(e->body), jump(loop.head); },
+          [&] {
+            return jump({owner, 1});
+          });
     } else {
       jump(loop.head);
       if (!run_blocks(owner, std::get<syntax::Blocks>(program_[owner].node), &loop).empty())
@@ -336,15 +363,19 @@ class Evaluator {
     const syntax::ClassId of = e.of_class ? *program_.statics : type_of(e.object).of;
     const syntax::Field& declared = syntax::field(program_, of, e.slot);
     if (syntax::has_length(program_, of)) refuse("reads an array or a string");
-    if (declared.is_sole || (type_of(at_).kind == syntax::Type::Kind::object && program_[type_of(at_).of].is_stream))
+    if (declared.is_sole ||
+        (type_of(at_).kind == syntax::Type::Kind::object && program_[type_of(at_).of].is_stream))
       refuse(fmt::format("reads the field {}, which holds no alias", e.field));
     return read_through(logic_, hooks_.read, logic_.field(of, e.slot), holder);
   }
 
-  [[nodiscard]] bool is_printer_class(syntax::ClassId of) const { return plan_.roles.builders.contains(of); }
+  [[nodiscard]] bool is_printer_class(syntax::ClassId of) const {
+    return plan_.roles.builders.contains(of);
+  }
 
   Expr is_instance(const Expr& object, syntax::Type declared, syntax::ClassId of) {
-    if (declared.kind != syntax::Type::Kind::object || syntax::is_subclass(program_, declared.of, of))
+    if (declared.kind != syntax::Type::Kind::object ||
+        syntax::is_subclass(program_, declared.of, of))
       return logic_.negated(is_null(object));
     return logic_.is_of(object, logic_.subclasses(of));
   }
@@ -357,14 +388,16 @@ class Evaluator {
   Expr of(const syntax::Cast& e) {
     const Expr object = used(e.object);
     const syntax::Type declared = type_of(e.object);
-    if (!is_dead() && declared.kind == syntax::Type::Kind::object && !syntax::is_subclass(program_, declared.of, e.of))
+    if (!is_dead() && declared.kind == syntax::Type::Kind::object &&
+        !syntax::is_subclass(program_, declared.of, e.of))
       fail_if(logic_.negated(logic_.either(is_null(object), is_instance(object, declared, e.of))),
               OutcomeKind::class_cast);
     return object;
   }
 
   Expr of(const syntax::New& e) const {
-    if (!is_printer_class(e.of)) refuse(fmt::format("allocates an object of class {}", e.class_name));
+    if (!is_printer_class(e.of))
+      refuse(fmt::format("allocates an object of class {}", e.class_name));
     return logic_.printed;
   }
 
@@ -375,16 +408,21 @@ class Evaluator {
     if (!e.of_class && !is_dead()) fail_if(is_null(arguments[0]), OutcomeKind::null_dereference);
     if (is_dead()) return logic_.null;
     if (prints) {
-      if (!e.of_class && !is(arguments[0], logic_.printed)) refuse("writes to a stream or a builder of its input");
-      return type_of(at_).kind == syntax::Type::Kind::object ? logic_.printed : logic_.default_of(type_of(at_));
+      if (!e.of_class && !is(arguments[0], logic_.printed))
+        refuse("writes to a stream or a builder of its input");
+      return type_of(at_).kind == syntax::Type::Kind::object ? logic_.printed
+                                                             : logic_.default_of(type_of(at_));
     }
     if (const auto boxer = plan_.roles.boxers.find(e.target); boxer != plan_.roles.boxers.end())
       return logic_.box(logic_.field(program_[e.target].owner, boxer->second), arguments[1]);
+    if (const auto sign = plan_.roles.signs.find(e.target); sign != plan_.roles.signs.end())
+      return logic_.with_sign(invoked(e.target, arguments), sign->second);
     if (e.of_class || !program_[e.target].overridden) return invoked(e.target, arguments);
     std::map<MethodId, std::vector<syntax::ClassId>> targets;
     for (const syntax::ClassId of : logic_.subclasses(type_of(e.object).of))
       targets[syntax::implementation(program_, of, e.target)].push_back(of);
-    return targets.empty() ? logic_.default_of(type_of(at_)) : dispatched(targets, targets.begin(), arguments)[0];
+    return targets.empty() ? logic_.default_of(type_of(at_))
+                           : dispatched(targets, targets.begin(), arguments)[0];
   }
 
   using Targets = std::map<MethodId, std::vector<syntax::ClassId>>;
@@ -402,7 +440,8 @@ class Evaluator {
     const Activation activation(*this, m);
     std::ranges::copy(arguments, state_.locals.begin());
     const Expr result = value(method.body);
-    const bool fits = !is_dead() && z3::eq(result.get_sort(), logic_.sort_of(method.result.resolved));
+    const bool fits =
+        !is_dead() && z3::eq(result.get_sort(), logic_.sort_of(method.result.resolved));
     return fits ? result : logic_.default_of(method.result.resolved);
   }
 
@@ -431,11 +470,14 @@ class Evaluator {
       return changed;
     };
     if (kind_of(root) == Z3_OP_ITE)
-      return branch(root.arg(0), [&] { return called(id, on(root.arg(1))); }, [&] { return called(id, on(root.arg(2))); });
+      return branch(
+          root.arg(0), [&] { return called(id, on(root.arg(1))); },
+          [&] { return called(id, on(root.arg(2))); });
     if (is(root, logic_.null) || (root_ && is(root, *root_))) return inlined(id, arguments);
     const auto waiting = [&] { return hooks_.call(id, arguments, state_.guard); };
     if (recursion.root == 0 && !recursion.loop) return waiting();  // a receiver is not null
-    return branch(is_null(root), [&] { return inlined(id, on(logic_.null)); }, waiting);
+    return branch(
+        is_null(root), [&] { return inlined(id, on(logic_.null)); }, waiting);
   }
 
   [[nodiscard]] Exprs defaults_of(const Recursion& recursion) const {
@@ -456,13 +498,14 @@ class Evaluator {
 
   // What cannot be folded.
 
-  Expr of(const syntax::WriteField& e) const { refuse(fmt::format("writes the field {}", e.field)); }
+  Expr of(const syntax::WriteField& e) const {
+    refuse(fmt::format("writes the field {}", e.field));
+  }
   Expr of(const syntax::WriteElement&) const { refuse("writes an array"); }
   Expr of(const syntax::ReadElement&) const { refuse("reads an array"); }
   Expr of(const syntax::NewArray&) const { refuse("allocates an array"); }
   Expr of(const syntax::Try&) const { refuse("has a try"); }
   Expr of(const syntax::Decimal&) const { refuse("computes with floating-point numbers"); }
-  Expr of(const syntax::Unsupported&) const { refuse("has code that is not supported"); }
   Expr of(const syntax::Old&) const { refuse("has a contract"); }
   Expr of(const syntax::Fresh&) const { refuse("has a contract"); }
   Expr of(const syntax::Unchanged&) const { refuse("has a contract"); }
@@ -476,6 +519,7 @@ class Evaluator {
   Jumps jumps_;
   std::optional<Expr> root_;
   ExprId at_{};
+  std::optional<MethodId> pass_;  // the innermost method of the user
   unsigned depth_ = 0, steps_ = 0, iterations_ = 0;
 };
 

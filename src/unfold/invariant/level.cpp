@@ -13,28 +13,30 @@ Expr Level::ends_normally(const Logic& logic) const {
 
 Expr Level::types(Logic& logic, RecursionId recursion) const {
   Exprs all;
-  const auto add_number = [&](const Expr& value, syntax::Type type) {
-    if (type.is_number()) all.push_back(logic.is_input(value, type));
+  const auto add = [&](const Expr& value, syntax::Type type) {
+    all.push_back(logic.has_type(value, type));
   };
   const Recursion& own = logic.plan.recursions[recursion];
-  for (std::size_t i = 0; i < arguments.size(); ++i) add_number(arguments[i], own.parameters[i].type);
+  for (std::size_t i = 0; i < arguments.size(); ++i) add(arguments[i], own.parameters[i].type);
   for (const Call& call : calls)
     for (std::size_t i = 0; i < call.results.size(); ++i)
-      add_number(call.results[i], logic.plan.recursions[call.recursion].results[i]);
-  for (const Expr& read : reads) add_number(read, logic.field_of(read)->type);
+      add(call.results[i], logic.plan.recursions[call.recursion].results[i]);
+  for (const Expr& read : reads) add(read, logic.field_of(read)->type);
   all.push_back(logic.negated(logic.same(arguments[own.root], logic.null)));
   return logic.all(all);
 }
 
 Exprs arbitrary_arguments(Logic& logic, RecursionId recursion) {
   Exprs all;
-  for (const Variable& p : logic.plan.recursions[recursion].parameters) all.push_back(logic.fresh(p.type));
+  for (const Variable& p : logic.plan.recursions[recursion].parameters)
+    all.push_back(logic.fresh(p.type));
   return all;
 }
 
 Exprs arbitrary_results(Logic& logic, RecursionId recursion) {
   Exprs all;
-  for (const syntax::Type type : logic.plan.recursions[recursion].results) all.push_back(logic.fresh(type));
+  for (const syntax::Type type : logic.plan.recursions[recursion].results)
+    all.push_back(logic.fresh(type));
   return all;
 }
 
@@ -42,25 +44,30 @@ Hooks recording(Logic& logic, Level& into, Reader read) {
   if (!read)
     read = [&](const Field& f, const Expr& holder) {
       const Expr content = logic.content(f, holder);
-      if (!f.is_ghost && std::ranges::none_of(into.reads, [&](const Expr& e) { return is(e, content); }))
+      if (!f.is_ghost &&
+          std::ranges::none_of(into.reads, [&](const Expr& e) { return is(e, content); }))
         into.reads.push_back(content);
       return content;
     };
   const auto call = [&](RecursionId id, const Exprs& arguments, const Expr& guard) {
     for (Level::Call& earlier : into.calls)
-      if (earlier.recursion == id && std::ranges::equal(earlier.arguments, arguments, ByAddress())) {
+      if (earlier.recursion == id &&
+          std::ranges::equal(earlier.arguments, arguments, ByAddress())) {
         earlier.guard = logic.either(earlier.guard, guard);
         return earlier.results;
       }
     return into.calls.emplace_back(id, arguments, guard, arbitrary_results(logic, id)).results;
   };
-  const auto fail = [&into](const Site& site, const Expr& guard) { into.failures.push_back({site, guard}); };
+  const auto fail = [&into](const Site& site, const Expr& guard) {
+    into.failures.push_back({site, guard});
+  };
   return {std::move(read), call, fail};
 }
 
 Level level_of(Logic& logic, RecursionId recursion, Exprs arguments, Reader read) {
   Level level{std::move(arguments)};
-  level.results = evaluated(logic, recording(logic, level, std::move(read)), recursion, level.arguments);
+  level.results =
+      evaluated(logic, recording(logic, level, std::move(read)), recursion, level.arguments);
   return level;
 }
 
@@ -72,7 +79,8 @@ Expr is_valid(Logic& logic, RecursionId recursion, const Exprs& results) {
     Exprs arguments = arbitrary_arguments(logic, recursion);
     arguments[own.root] = logic.null;
     const bool is_receiver = own.root == 0 && !own.loop;
-    logic.results_of_null.emplace(recursion, is_receiver ? logic.yes : level_of(logic, recursion, arguments).results[0]);
+    logic.results_of_null.emplace(
+        recursion, is_receiver ? logic.yes : level_of(logic, recursion, arguments).results[0]);
   }
   const Expr& of_null = logic.results_of_null.at(recursion);
   if (result.is_bool()) return is(of_null, logic.no) ? logic.negated(result) : result;

@@ -26,7 +26,7 @@ struct Level {
 
   /// States that no error ends this level.
   [[nodiscard]] Expr ends_normally(const Logic& logic) const;
-  /// States the types of the numbers among the arguments and the results of the calls, and of all that is read.
+  /// States the types of the arguments, of the results of the calls and of the reads, and that the root is not null.
   [[nodiscard]] Expr types(Logic& logic, RecursionId recursion) const;
 };
 

@@ -27,14 +27,16 @@ inline Expr computed(const Logic& logic, const syntax::Arithmetic& e, syntax::Ty
 }
 
 /// The other unary operators concern floating-point numbers, which the evaluator refuses.
-inline Expr computed(const Logic& logic, const syntax::Unary& e, syntax::Type result, const Expr& a) {
+inline Expr computed(const Logic& logic, const syntax::Unary& e, syntax::Type result,
+                     const Expr& a) {
   if (!a.is_int()) return logic.number(0);  // the operand has jumped
   if (e.op == syntax::UnaryOp::absolute) return absolute(logic, a, width_of(result));
   const Expr from = logic.number(e.op == syntax::UnaryOp::negate ? 0 : -1);
   return applied(logic, guard::NumberKind::subtract, width_of(result), {from, a});
 }
 
-inline Expr computed(const Logic& logic, const syntax::Convert& e, syntax::Type from, const Expr& a) {
+inline Expr computed(const Logic& logic, const syntax::Convert& e, syntax::Type from,
+                     const Expr& a) {
   if (!a.is_int()) return logic.number(0);
   const guard::IntRange given = guard::range_of(semantics::number_type(from.kind));
   const guard::IntRange wanted = guard::range_of(semantics::number_type(e.to));

@@ -7,16 +7,19 @@
 #include <fmt/format.h>
 
 #include <heapsum/syntax/assumptions.hpp>
+#include <heapsum/syntax/children.hpp>
 
 #include "invariant/level.hpp"
 #include "invariant/recursions.hpp"
+#include "logic/facts.hpp"
 
 namespace heapsum::unfold {
 namespace {
 
 class Planner {
  public:
-  Planner(const syntax::Program& program, Plan& plan) : program_(program), plan_(plan), logic_(program, plan) {}
+  Planner(const syntax::Program& program, Plan& plan)
+      : program_(program), plan_(plan), logic_(program, plan) {}
 
   void run() {
     find_levels();
@@ -24,23 +27,40 @@ class Planner {
       throw Misfit{fmt::format("has a {} that does not descend along the fields of one {}",
                                plan_.recursions[stuck_].loop ? "loop" : "recursion",
                                plan_.recursions[stuck_].loop ? "variable" : "argument"),
-                   start_of(program_, plan_.recursions[stuck_])};
+                   start_of(program_, plan_.recursions[stuck_]), plan_.recursions[stuck_].method};
     std::vector<Recursion> all = std::move(plan_.recursions);
     plan_.recursions.clear();
     for (const auto& [id, level] : levels_) plan_.recursions.push_back(all[id]);
     for (const auto& [id, level] : levels_) add_links(all, id);
     // With the roots, calls on null and on the same root are inlined, which may meet a limit.
-    for (RecursionId id = 0; id < plan_.recursions.size(); ++id)
-      level_of(logic_, id, arbitrary_arguments(logic_, id));
+    for (RecursionId id = 0; id < plan_.recursions.size(); ++id) {
+      const Level level = level_of(logic_, id, arbitrary_arguments(logic_, id));
+      exclude_unsupported(level, level.types(logic_, id), plan_.recursions[id].method);
+    }
     Level top{roots_of_entry()};
     assume_invariants(logic_, recording(logic_, top), top.arguments);
+    Exprs types;
+    for (const Expr& read : top.reads)
+      types.push_back(logic_.has_type(read, logic_.field_of(read)->type));
+    exclude_unsupported(top, logic_.all(types), *plan_.invariants.begin());
     for (const Field& f : logic_.fields()) plan_.fields.push_back({f.owner.value, f.slot.value});
   }
 
  private:
+  /// An error makes an input invalid, but unsupported code would only hide it.
+  void exclude_unsupported(const Level& level, const Expr& types, syntax::MethodId pass) {
+    const Limits limits{.of_solver = {.effort = solver::kBriefEffort}};
+    Costs costs;
+    for (const auto& [site, guard] : level.failures)
+      if (site.kind == semantics::OutcomeKind::unsupported &&
+          !Facts(logic_, limits, costs).refutes(logic_.both(types, guard)))
+        throw Misfit{"has code that is not supported", site.where, pass};
+  }
+
   Exprs roots_of_entry() {
     Exprs all{logic_.self};
-    for (const syntax::Parameter& p : program_[program_.entry].parameters) all.push_back(logic_.fresh(p.type.resolved));
+    for (const syntax::Parameter& p : program_[program_.entry].parameters)
+      all.push_back(logic_.fresh(p.type.resolved));
     return all;
   }
 
@@ -74,7 +94,8 @@ class Planner {
       if (recursion.parameters[recursion.root].type.kind != syntax::Type::Kind::object) continue;
       constexpr unsigned kMostTries = 10'000;
       if (++tries_ > kMostTries) return false;
-      if (descends({order_.begin(), order_.begin() + static_cast<std::ptrdiff_t>(done) + 1}) && choose_roots(done + 1))
+      if (descends({order_.begin(), order_.begin() + static_cast<std::ptrdiff_t>(done) + 1}) &&
+          choose_roots(done + 1))
         return true;
     }
     return false;
@@ -89,15 +110,18 @@ class Planner {
       const Expr& root = level.arguments[plan_.recursions[id].root];
       for (const Level::Call& call : level.calls) {
         if (!chosen.contains(call.recursion)) continue;
-        for (const Leaf& leaf : logic_.leaves(call.arguments[plan_.recursions[call.recursion].root])) {
+        for (const Leaf& leaf :
+             logic_.leaves(call.arguments[plan_.recursions[call.recursion].root])) {
           if (is(leaf.value, root)) stays.emplace(id, call.recursion);
-          if (!is(leaf.value, logic_.null) && !is(origin_of(logic_, leaf.value), root)) return false;
+          if (!is(leaf.value, logic_.null) && !is(origin_of(logic_, leaf.value), root))
+            return false;
         }
       }
     }
     // Without a cycle, some call always leads to a recursion that makes none.
     const auto is_last = [&](const auto& call) {
-      return std::ranges::none_of(stays, [&](const auto& next) { return next.first == call.second; });
+      return std::ranges::none_of(stays,
+                                  [&](const auto& next) { return next.first == call.second; });
     };
     while (!stays.empty()) {
       const auto last = std::ranges::find_if(stays, is_last);
@@ -124,13 +148,34 @@ class Planner {
   unsigned tries_ = 0;
 };
 
+/// The facts take the arguments of each assumption to be those of the entry. Returns a call of a wrapper that has others.
+std::optional<syntax::ExprId> changed_arguments(const syntax::Program& program) {
+  const auto assumes = [&](const syntax::Method& m) {
+    return m.role == syntax::Method::Role::wrapper &&
+           std::ranges::any_of(syntax::children(program[m.body].node), [&](syntax::ExprId e) {
+             return std::ranges::count(program.assumptions, e) > 0;
+           });
+  };
+  for (std::size_t e = 0; e < program.exprs.size(); ++e) {
+    const auto* call = std::get_if<syntax::Invoke>(&program.exprs[e].node);
+    if (call == nullptr || !assumes(program[call->target])) continue;
+    const std::vector<syntax::ExprId> passed = syntax::children(program.exprs[e].node);
+    for (std::size_t i = 0; i < passed.size(); ++i)
+      if (const auto* v = std::get_if<syntax::Variable>(&program[passed[i]].node);
+          v == nullptr || v->slot.index() != i + (call->of_class ? 1 : 0))
+        return syntax::ExprId(e);
+  }
+  return std::nullopt;
+}
+
 /// The path is translated into integer arithmetic too.
 std::optional<Misfit> misfit_of_method(const syntax::Program& whole, const syntax::Roles& roles) {
+  if (const auto call = changed_arguments(whole)) return Misfit{"gets generated arguments", *call};
   const syntax::Program program = syntax::without_assumptions(whole);
   for (const syntax::MethodId m : methods_of_entry(program, roles))
     for (const syntax::ExprId e : parts_of(program, roles, program[m].body))
       if (program[e].type.is_floating() && !program[m].is_library)
-        return Misfit{"is assumed for a method that computes with floating-point numbers", e};
+        return Misfit{"computes with floating-point numbers", e};
   return std::nullopt;
 }
 

@@ -29,21 +29,25 @@ std::set<Node> reached_from(std::vector<Node> open, const Successors& successors
 
 class CallGraph {
  public:
-  CallGraph(const Program& program, const syntax::Roles& roles) : program_(program), roles_(roles) {}
+  CallGraph(const Program& program, const syntax::Roles& roles)
+      : program_(program), roles_(roles) {}
 
   [[nodiscard]] std::set<MethodId> called_in(ExprId whole) const {
     std::set<MethodId> all;
     for (const ExprId e : parts_of(program_, roles_, whole)) {
       const auto* call = std::get_if<syntax::Invoke>(&program_[e].node);
-      if (call == nullptr || roles_.printers.contains(call->target) || roles_.boxers.contains(call->target))
+      if (call == nullptr || roles_.printers.contains(call->target) ||
+          roles_.boxers.contains(call->target))
         continue;
       all.insert(call->target);
       if (call->of_class || !program_[call->target].overridden) continue;
       const syntax::Type receiver = program_[call->object].type;
       for (std::size_t i = 0; i < program_.classes.size(); ++i) {
         const syntax::ClassId of(i);
-        const bool has_objects = program_[of].kind == syntax::Class::Kind::concrete || of == program_.entry_owner;
-        if (has_objects && receiver.kind == syntax::Type::Kind::object && syntax::is_subclass(program_, of, receiver.of))
+        const bool has_objects =
+            program_[of].kind == syntax::Class::Kind::concrete || of == program_.entry_owner;
+        if (has_objects && receiver.kind == syntax::Type::Kind::object &&
+            syntax::is_subclass(program_, of, receiver.of))
           all.insert(syntax::implementation(program_, of, call->target));
       }
     }
@@ -74,7 +78,10 @@ std::optional<Label> target_of(const syntax::Node& node) {
 class LoopFinder {
  public:
   LoopFinder(const Program& program, const syntax::Roles& roles, MethodId m)
-      : program_(program), roles_(roles), method_(m), parts_(parts_of(program, roles, program[m].body)) {}
+      : program_(program),
+        roles_(roles),
+        method_(m),
+        parts_(parts_of(program, roles, program[m].body)) {}
 
   void add_to(std::vector<Recursion>& all) {
     for (const ExprId e : parts_) {
@@ -103,7 +110,8 @@ class LoopFinder {
         });
       };
       Loop loop{.head = {owner, head}};
-      std::ranges::set_intersection(reached(next), reached(before), std::inserter(loop.blocks, loop.blocks.end()));
+      std::ranges::set_intersection(reached(next), reached(before),
+                                    std::inserter(loop.blocks, loop.blocks.end()));
       std::vector<ExprId> bodies;
       for (const std::uint32_t i : loop.blocks) bodies.push_back(e.blocks[i].body);
       if (!bodies.empty()) all.push_back(recursion_of(std::move(loop), bodies));
@@ -119,13 +127,15 @@ class LoopFinder {
     std::set<syntax::LocalSlot> assigned;
     for (const ExprId e : inside) {
       const syntax::Node& node = program_[e].node;
-      if (const auto* v = std::get_if<syntax::Variable>(&node)) used.emplace(v->slot, program_[e].type);
+      if (const auto* v = std::get_if<syntax::Variable>(&node))
+        used.emplace(v->slot, program_[e].type);
       if (const auto* a = std::get_if<syntax::Assign>(&node)) {
         assigned.insert(a->slot);
         used.emplace(a->slot, declared_type(a->slot));
       }
       const auto to = target_of(node);
-      if (to && !inside.contains(to->owner) && *to != loop.head && std::ranges::count(loop.exits, *to) == 0 &&
+      if (to && !inside.contains(to->owner) && *to != loop.head &&
+          std::ranges::count(loop.exits, *to) == 0 &&
           (to->owner != loop.head.owner || !loop.blocks.contains(to->index)))
         loop.exits.push_back(*to);
     }
@@ -150,7 +160,8 @@ class LoopFinder {
 
   [[nodiscard]] syntax::Type declared_type(syntax::LocalSlot slot) const {
     for (const ExprId e : parts_)
-      if (const auto* let = std::get_if<syntax::Let>(&program_[e].node); let != nullptr && let->slot == slot)
+      if (const auto* let = std::get_if<syntax::Let>(&program_[e].node);
+          let != nullptr && let->slot == slot)
         return let->type.resolved;
     const auto& parameters = program_[method_].parameters;
     const bool is_parameter = slot.index() >= 1 && slot.index() <= parameters.size();
@@ -171,7 +182,8 @@ Recursion recursion_of(const Program& program, MethodId m) {
   recursion.parameters.push_back(
       {{}, {is_static ? syntax::Type::Kind::null : syntax::Type::Kind::object, method.owner}});
   for (const syntax::Parameter& p : method.parameters)
-    recursion.parameters.push_back({syntax::LocalSlot(recursion.parameters.size()), p.type.resolved});
+    recursion.parameters.push_back(
+        {syntax::LocalSlot(recursion.parameters.size()), p.type.resolved});
   return recursion;
 }
 
@@ -181,7 +193,8 @@ std::vector<ExprId> parts_of(const Program& program, const syntax::Roles& roles,
   std::vector all{whole};
   for (std::size_t i = 0; i < all.size(); ++i) {
     const syntax::Node& node = program[all[i]].node;
-    if (roles.initializations.contains(all[i]) || std::holds_alternative<syntax::Throw>(node)) continue;
+    if (roles.initializations.contains(all[i]) || std::holds_alternative<syntax::Throw>(node))
+      continue;
     std::ranges::copy(syntax::children(node), std::back_inserter(all));
   }
   return all;
@@ -200,7 +213,8 @@ std::vector<Recursion> recursions_of(const Program& program, const syntax::Roles
   return all;
 }
 
-std::set<MethodId> methods_called_in(const Program& program, const syntax::Roles& roles, ExprId whole) {
+std::set<MethodId> methods_called_in(const Program& program, const syntax::Roles& roles,
+                                     ExprId whole) {
   return CallGraph(program, roles).called_in(whole);
 }
 

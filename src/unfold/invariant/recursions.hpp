@@ -9,10 +9,12 @@ namespace heapsum::unfold {
 /// Their roots are not chosen yet.
 std::vector<Recursion> recursions_of(const syntax::Program& program, const syntax::Roles& roles);
 
-std::set<syntax::MethodId> methods_called_in(const syntax::Program& program, const syntax::Roles& roles, syntax::ExprId whole);
+std::set<syntax::MethodId> methods_called_in(const syntax::Program& program,
+                                             const syntax::Roles& roles, syntax::ExprId whole);
 
 /// Returns the methods that the entry may run beside its assumptions, itself included.
-std::set<syntax::MethodId> methods_of_entry(const syntax::Program& program, const syntax::Roles& roles);
+std::set<syntax::MethodId> methods_of_entry(const syntax::Program& program,
+                                            const syntax::Roles& roles);
 
 /// Returns the expression and all its parts that a folded evaluation may visit.
 std::vector<syntax::ExprId> parts_of(const syntax::Program& program, const syntax::Roles& roles,

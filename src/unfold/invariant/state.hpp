@@ -9,9 +9,9 @@
 namespace heapsum::unfold {
 
 struct State {
-  Expr guard;                                // the executions that get here
+  Expr guard;                                 // the executions that get here
   std::vector<std::optional<Expr>> locals{};  // by slot
-  Exprs known{};                             // literals that the guard implies
+  Exprs known{};                              // literals that the guard implies
 
   /// Returns true or false if `known` decides the condition, and else the condition.
   [[nodiscard]] Expr simplified(const Logic& logic, const Expr& condition) const;

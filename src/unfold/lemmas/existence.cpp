@@ -11,7 +11,8 @@ constexpr std::uint32_t kMostLevelsOfLemma = 64;
 
 /// Makes the rewriter or valuation put the actual calls in the place of the pattern's.
 template <typename Substitution>
-void put_calls(Substitution& into, const std::vector<Level::Call>& formal, const std::vector<Level::Call>& actual) {
+void put_calls(Substitution& into, const std::vector<Level::Call>& formal,
+               const std::vector<Level::Call>& actual) {
   for (std::size_t i = 0; i < formal.size(); ++i) {
     into.put(formal[i].arguments, actual[i].arguments);
     into.put(formal[i].results, actual[i].results);
@@ -19,8 +20,8 @@ void put_calls(Substitution& into, const std::vector<Level::Call>& formal, const
 }
 
 /// Appends each way to choose calls for the rest of the kind, in their order.
-void add_matches(std::span<const RecursionId> kind, std::span<const Call* const> calls, std::vector<const Call*>& chosen,
-                 std::vector<std::vector<const Call*>>& into) {
+void add_matches(std::span<const RecursionId> kind, std::span<const Call* const> calls,
+                 std::vector<const Call*>& chosen, std::vector<std::vector<const Call*>>& into) {
   if (kind.empty()) return into.push_back(chosen);
   for (std::size_t i = 0; i < calls.size() && into.size() < kMostMatches; ++i) {
     if (calls[i]->recursion != kind[0]) continue;
@@ -37,10 +38,12 @@ Existence::Pattern& Existence::pattern_of(const Kind& kind) {
   if (pattern.equations) return pattern;
   Exprs equations;
   for (const RecursionId id : kind) {
-    Level::Call& call = pattern.calls.emplace_back(id, arbitrary_arguments(logic_, id), logic_.yes, arbitrary_results(logic_, id));
+    Level::Call& call = pattern.calls.emplace_back(id, arbitrary_arguments(logic_, id), logic_.yes,
+                                                   arbitrary_results(logic_, id));
     call.arguments[logic_.plan.recursions[id].root] = root_;
     const Exprs results = evaluated(logic_, recording(logic_, pattern.level), id, call.arguments);
-    for (std::size_t i = 0; i < results.size(); ++i) equations.push_back(logic_.same(call.results[i], results[i]));
+    for (std::size_t i = 0; i < results.size(); ++i)
+      equations.push_back(logic_.same(call.results[i], results[i]));
   }
   equations.push_back(pattern.level.ends_normally(logic_));
   pattern.equations = logic_.all(equations);
@@ -54,11 +57,13 @@ Existence::Condition Existence::of(const Subtree& subtree, Calls& calls) {
   Exprs as_it_is, with_new_links;
   for (const auto& [kind, pattern] : patterns_) {
     std::vector<std::vector<const Call*>> matches;
-    if (std::vector<const Call*> none; !pattern.lemmas.empty()) add_matches(kind, waiting, none, matches);
+    if (std::vector<const Call*> none; !pattern.lemmas.empty())
+      add_matches(kind, waiting, none, matches);
     for (const std::vector<const Call*>& match : matches) {
       Exprs others_are_dead;
       for (const Call* call : waiting)
-        if (std::ranges::count(match, call) == 0) others_are_dead.push_back(logic_.negated(call->guard));
+        if (std::ranges::count(match, call) == 0)
+          others_are_dead.push_back(logic_.negated(call->guard));
       Rewriter instance(logic_, calls.reader());
       std::uint32_t levels = kMostLevelsOfLemma;
       for (std::size_t i = 0; i < match.size(); ++i) {
@@ -66,11 +71,13 @@ Existence::Condition Existence::of(const Subtree& subtree, Calls& calls) {
         instance.put(pattern.calls[i].arguments, match[i]->arguments);
         instance.put(pattern.calls[i].results, match[i]->results);
         for (std::size_t a = 0; a < match[i]->arguments.size(); ++a)
-          if (calls.is_object(match[i]->arguments[a])) instance.put(logic_.same(pattern.calls[i].arguments[a], logic_.null), logic_.no);
+          if (calls.is_object(match[i]->arguments[a]))
+            instance.put(logic_.same(pattern.calls[i].arguments[a], logic_.null), logic_.no);
       }
       std::array<Exprs, 2> cases;
       for (const Lemma& lemma : pattern.lemmas)
-        if (lemma.levels <= levels) cases[lemma.sets_links ? 1 : 0].push_back(instance(lemma.formula));
+        if (lemma.levels <= levels)
+          cases[lemma.sets_links ? 1 : 0].push_back(instance(lemma.formula));
       as_it_is.push_back(logic_.both(logic_.all(others_are_dead), logic_.any(cases[0])));
       with_new_links.push_back(logic_.both(logic_.all(others_are_dead), logic_.any(cases[1])));
     }
@@ -123,7 +130,9 @@ class Existence::Lesson {
       if (lemma.levels <= levels && value.holds(lemma.formula)) return lemma;
     // A root is tried once, which also ends a cycle.
     const Expr& root = root_of(logic_, calls[0]);
-    if (levels == 0 || is(root, logic_.null) || pattern.lemmas.size() >= kMostLemmasOfKind || !failed_.insert(root).second) throw NoLemma{};
+    if (levels == 0 || is(root, logic_.null) || pattern.lemmas.size() >= kMostLemmasOfKind ||
+        !failed_.insert(root).second)
+      throw NoLemma{};
     const Lemma lemma = learned(pattern, value, levels);
     failed_.erase(root);
     ++known_.count_;
@@ -145,7 +154,9 @@ class Existence::Lesson {
         conjuncts.push_back(logic_.negated(call.guard));
         continue;
       }
-      auto child = std::ranges::find_if(children, [&](const auto& on_one) { return is(root_of(logic_, on_one[0]), root_of(logic_, call)); });
+      auto child = std::ranges::find_if(children, [&](const auto& on_one) {
+        return is(root_of(logic_, on_one[0]), root_of(logic_, call));
+      });
       (child == children.end() ? children.emplace_back() : *child).push_back(call);
     }
     std::uint32_t below = 0;
@@ -168,7 +179,8 @@ class Existence::Lesson {
 
   const Level::Call* made_with(RecursionId id, const Exprs& arguments) {
     for (const Level::Call& call : made_[arguments[logic_.plan.recursions[id].root]])
-      if (call.recursion == id && std::ranges::equal(call.arguments, arguments, ByAddress())) return &call;
+      if (call.recursion == id && std::ranges::equal(call.arguments, arguments, ByAddress()))
+        return &call;
     return nullptr;
   }
 
@@ -181,11 +193,13 @@ class Existence::Lesson {
   ExprSet failed_;                          // roots
 };
 
-void Existence::learn(const z3::model& model, const Calls& calls, const std::vector<const Subtree*>& unfolded) {
+void Existence::learn(const z3::model& model, const Calls& calls,
+                      const std::vector<const Subtree*>& unfolded) {
   if (pause_ > 0) return --pause_, void();
   const std::uint64_t before = count_;
   Lesson lesson(*this, model, calls);
-  for (auto subtree = unfolded.rbegin(); subtree != unfolded.rend(); ++subtree) lesson.explain(**subtree);
+  for (auto subtree = unfolded.rbegin(); subtree != unfolded.rend(); ++subtree)
+    lesson.explain(**subtree);
   // Some invariants have no lemmas, such as that of a list with a tail. The attempts then become rare.
   fruitless_ = count_ == before ? fruitless_ + 1 : 0;
   pause_ = fruitless_ / 4;

@@ -23,7 +23,8 @@ class Existence {
   Condition of(const Subtree& subtree, Calls& calls);
 
   /// Learns from the subtrees of a model in which all waiting ones exist.
-  void learn(const z3::model& model, const Calls& calls, const std::vector<const Subtree*>& unfolded);
+  void learn(const z3::model& model, const Calls& calls,
+             const std::vector<const Subtree*>& unfolded);
   [[nodiscard]] std::uint64_t count() const { return count_; }
 
  private:
@@ -49,7 +50,8 @@ class Existence {
   Expr root_;
   std::map<Kind, Pattern> patterns_;
   std::uint64_t count_ = 0;
-  std::uint64_t fruitless_ = 0, pause_ = 0;  // lessons in a row without a lemma, and those to be skipped
+  std::uint64_t fruitless_ = 0,
+                pause_ = 0;  // lessons in a row without a lemma, and those to be skipped
 };
 
 }  // namespace heapsum::unfold

@@ -25,23 +25,27 @@ void Footprints::find_links() {
       }
   for (std::size_t round = 0; round < lemmas_.size(); ++round)
     for (Lemmas& own : lemmas_)
-      for (const Level::Call& call : own.level.calls) own.links.merge(std::set(lemmas_[call.recursion].links));
+      for (const Level::Call& call : own.level.calls)
+        own.links.merge(std::set(lemmas_[call.recursion].links));
 }
 
 void Footprints::add_candidates(RecursionId id) {
   Lemmas& own = lemmas_[id];
   const Expr& root = own.level.arguments[logic_.plan.recursions[id].root];
   const auto is_argument = [&](const Expr& e) {
-    return !is(e, root) && std::ranges::any_of(own.level.arguments, [&](const Expr& a) { return is(a, e); });
+    return !is(e, root) &&
+           std::ranges::any_of(own.level.arguments, [&](const Expr& a) { return is(a, e); });
   };
   Exprs limits, quantities;
-  std::ranges::copy_if(own.level.arguments, std::back_inserter(limits), [](const Expr& a) { return a.is_int(); });
+  std::ranges::copy_if(own.level.arguments, std::back_inserter(limits),
+                       [](const Expr& a) { return a.is_int(); });
   for (const Expr& read : own.level.reads) {
     const Field& f = *logic_.field_of(read);
     const Expr origin = origin_of(logic_, read);
     if (read.is_int() && is_argument(origin)) limits.push_back(read);
     if (!is(origin, root)) continue;
-    if (logic_.is_reference(read) && !f.is_link && std::ranges::count(own.parents, &f) == 0) own.parents.push_back(&f);
+    if (logic_.is_reference(read) && !f.is_link && std::ranges::count(own.parents, &f) == 0)
+      own.parents.push_back(&f);
     bool is_of_child = false;
     for (Expr e = read; !is(e, root); e = e.arg(0)) is_of_child |= logic_.field_of(e)->is_link;
     if (read.is_int() && !is_of_child) quantities.push_back(read);
@@ -60,7 +64,8 @@ void Footprints::add_candidates(RecursionId id) {
 std::vector<const Level::Call*> Footprints::covering(RecursionId id, const Expr& child) const {
   std::vector<const Level::Call*> all;
   for (const Level::Call& call : lemmas_[id].level.calls)
-    if (is(root_of(logic_, call), child) && links(call.recursion) == links(id)) all.push_back(&call);
+    if (is(root_of(logic_, call), child) && links(call.recursion) == links(id))
+      all.push_back(&call);
   return all;
 }
 
@@ -68,13 +73,18 @@ bool Footprints::drop_unproved(Facts& facts, RecursionId id) {
   Lemmas& own = lemmas_[id];
   const Level& level = own.level;
   const Expr& root = level.arguments[logic_.plan.recursions[id].root];
-  const auto is_good = [&](const Level::Call& call) { return logic_.both(call.guard, is_valid(logic_, call.recursion, call.results)); };
+  const auto is_good = [&](const Level::Call& call) {
+    return logic_.both(call.guard, is_valid(logic_, call.recursion, call.results));
+  };
   const Scope scope(facts);
-  facts.add(logic_.all({level.types(logic_, id), level.ends_normally(logic_), is_valid(logic_, id, level.results)}));
+  facts.add(logic_.all(
+      {level.types(logic_, id), level.ends_normally(logic_), is_valid(logic_, id, level.results)}));
   // A child may test its own parent, so the calls are opened too.
   for (const Level::Call& call : level.calls) {
     const Level child = level_of(logic_, call.recursion, call.arguments);
-    facts.add(logic_.implies(call.guard, logic_.both(child.ends_normally(logic_), logic_.same(call.results[0], child.results[0]))));
+    facts.add(logic_.implies(
+        call.guard,
+        logic_.both(child.ends_normally(logic_), logic_.same(call.results[0], child.results[0]))));
   }
 
   const std::size_t before = own.bounds.size() + own.parents.size();
@@ -84,8 +94,12 @@ bool Footprints::drop_unproved(Facts& facts, RecursionId id) {
       const Expr child = logic_.content(*fields_.at(link), root);
       Exprs calls;
       for (const Level::Call* call : covering(id, child))
-        if (std::ranges::count(call->recursion == id ? parents : lemmas_[call->recursion].parents, parent) > 0) calls.push_back(is_good(*call));
-      children.push_back(logic_.either(logic_.same(child, logic_.null), logic_.both(logic_.same(logic_.content(*parent, child), root), logic_.any(calls))));
+        if (std::ranges::count(call->recursion == id ? parents : lemmas_[call->recursion].parents,
+                               parent) > 0)
+          calls.push_back(is_good(*call));
+      children.push_back(logic_.either(
+          logic_.same(child, logic_.null),
+          logic_.both(logic_.same(logic_.content(*parent, child), root), logic_.any(calls))));
     }
     return !facts.refutes(logic_.negated(logic_.all(children)));
   });
@@ -96,13 +110,16 @@ bool Footprints::drop_unproved(Facts& facts, RecursionId id) {
   for (const std::size_t link : own.links) {
     const Expr child = logic_.content(*fields_.at(link), root);
     Exprs known{logic_.negated(logic_.same(child, logic_.null))};
-    for (const Level::Call* call : covering(id, child)) known.push_back(logic_.implies(is_good(*call), bounds_of(*call, object, {})));
+    for (const Level::Call* call : covering(id, child))
+      known.push_back(logic_.implies(is_good(*call), bounds_of(*call, object, {})));
     places.push_back(logic_.all(known));
   }
   facts.add(logic_.any(places));
   Rewriter of_object(logic_);
   of_object.put(root, object);
-  std::erase_if(own.bounds, [&](const Bound& bound) { return !facts.refutes(logic_.negated(of_object(bound.formula))); });
+  std::erase_if(own.bounds, [&](const Bound& bound) {
+    return !facts.refutes(logic_.negated(of_object(bound.formula)));
+  });
   return own.bounds.size() + own.parents.size() < before;
 }
 
@@ -119,7 +136,9 @@ Expr Footprints::bounds_of(const Level::Call& call, const Expr& object, const Re
 bool Footprints::has_ordered_keys(RecursionId id) const {
   const std::vector<Bound>& bounds = lemmas_[id].bounds;
   return std::ranges::any_of(bounds, [&](const Bound& a) {
-    return std::ranges::any_of(bounds, [&](const Bound& b) { return a.is_upper && !b.is_upper && is(a.quantity, b.quantity); });
+    return std::ranges::any_of(bounds, [&](const Bound& b) {
+      return a.is_upper && !b.is_upper && is(a.quantity, b.quantity);
+    });
   });
 }
 
@@ -127,15 +146,20 @@ bool Footprints::has_ordered_keys(RecursionId id) const {
 //   from   (F W t)                        (λ f a… n v) is in W, with the root r
 //   when   λ holds and v is good; and t breaks a bound of f, or the parents of t lead to null and r is none of them
 //   to     t does not lie below r
-Expr Footprints::excludes(const Level::Call& call, const Expr& object, std::uint32_t steps, const Reader& read) {
+Expr Footprints::excludes(const Level::Call& call, const Expr& object, std::uint32_t steps,
+                          const Reader& read) {
   const Lemmas& own = lemmas_[call.recursion];
   Exprs reasons{logic_.negated(bounds_of(call, object, read))};
-  for (const Field* parent : has_ordered_keys(call.recursion) ? std::vector<const Field*>{} : own.parents) {
+  for (const Field* parent :
+       has_ordered_keys(call.recursion) ? std::vector<const Field*>{} : own.parents) {
     Exprs chain{object};
-    while (chain.size() <= steps) chain.push_back(read_through(logic_, read, *parent, chain.back()));
+    while (chain.size() <= steps)
+      chain.push_back(read_through(logic_, read, *parent, chain.back()));
     Expr leaves = logic_.no;
     for (auto e = chain.rbegin(); e != chain.rend(); ++e)
-      leaves = logic_.either(logic_.same(*e, logic_.null), logic_.both(logic_.negated(logic_.same(*e, root_of(logic_, call))), leaves));
+      leaves = logic_.either(
+          logic_.same(*e, logic_.null),
+          logic_.both(logic_.negated(logic_.same(*e, root_of(logic_, call))), leaves));
     reasons.push_back(leaves);
   }
   return logic_.both(is_valid(logic_, call.recursion, call.results), logic_.any(reasons));

@@ -20,9 +20,12 @@ class Footprints {
   Footprints(Logic& logic, Facts& facts);
 
   /// Returns the links of the recursion and of those that it calls.
-  [[nodiscard]] const std::set<std::size_t>& links(RecursionId id) const { return lemmas_[id].links; }
+  [[nodiscard]] const std::set<std::size_t>& links(RecursionId id) const {
+    return lemmas_[id].links;
+  }
   /// If this holds and the call is made, the object is null or not below its root. A parent is followed for so many steps.
-  Expr excludes(const Level::Call& call, const Expr& object, std::uint32_t steps, const Reader& read);
+  Expr excludes(const Level::Call& call, const Expr& object, std::uint32_t steps,
+                const Reader& read);
   /// True if the bounds enclose a key from both sides, which tells all subtrees apart.
   [[nodiscard]] bool has_ordered_keys(RecursionId id) const;
   /// Holds of each object below the root, if the call is made and good.

@@ -31,7 +31,15 @@ class Frames {
   Footprints& footprints() { return footprints_; }
 
  private:
-  enum class Relation : std::uint8_t { equal, free, at_most, at_least, may_vanish, null_alike, outside };
+  enum class Relation : std::uint8_t {
+    equal,
+    free,
+    at_most,
+    at_least,
+    may_vanish,
+    null_alike,
+    outside
+  };
   /// A lemma is for any result, or only for a good one.
   enum class Results : std::uint8_t { any, good };
   struct Lemma {

@@ -20,7 +20,9 @@ Wide checked(Wide n, Wide limit) {
   return n;
 }
 
-Expr numeral(const Logic& logic, Wide n) { return logic.context().int_val(fmt::format("{}", n).c_str()); }
+Expr numeral(const Logic& logic, Wide n) {
+  return logic.context().int_val(fmt::format("{}", n).c_str());
+}
 
 }  // namespace
 
@@ -38,7 +40,8 @@ Sum Sum::plus(const Sum& other, Wide factor) const {
   Sum all = *this;
   all.constant = checked(constant + factor * other.constant, kLargestValue);
   for (const auto& [variable, own] : other.factors)
-    if (checked(all.factors[variable] += factor * own, kLargestFactor) == 0) all.factors.erase(variable);
+    if (checked(all.factors[variable] += factor * own, kLargestFactor) == 0)
+      all.factors.erase(variable);
   return all;
 }
 
@@ -87,13 +90,18 @@ void Constraints::eliminate(std::size_t variable) {
       return other.constant == opposite.constant && other.factors == opposite.factors;
     });
     const bool is_lower = own->second < 0;
-    candidates.push_back({is_equation ? 0 : is_lower ? 1 : 2, -value_of(sum), is_lower ? opposite : sum});
+    candidates.push_back({is_equation ? 0
+                          : is_lower  ? 1
+                                      : 2,
+                          -value_of(sum), is_lower ? opposite : sum});
   }
-  std::ranges::stable_sort(candidates, {}, [](const Candidate& c) { return std::pair(c.rank, c.slack); });
+  std::ranges::stable_sort(candidates, {},
+                           [](const Candidate& c) { return std::pair(c.rank, c.slack); });
   for (const Candidate& candidate : candidates) {
     std::vector<Sum> rest = sums_;
     for (Sum& sum : rest)
-      if (const auto own = sum.factors.find(variable); own != sum.factors.end()) sum = sum.plus(candidate.zero, -own->second);
+      if (const auto own = sum.factors.find(variable); own != sum.factors.end())
+        sum = sum.plus(candidate.zero, -own->second);
     if (std::ranges::any_of(rest, [&](const Sum& sum) { return value_of(sum) > 0; })) continue;
     sums_ = std::move(rest);
     return tidy();
@@ -102,17 +110,21 @@ void Constraints::eliminate(std::size_t variable) {
 }
 
 Expr Constraints::formula_of(Logic& logic, const Sum& sum) const {
-  if (const auto [variable, factor] = *sum.factors.begin(); sum.factors.size() == 1 && magnitude(factor) == 1) {
+  if (const auto [variable, factor] = *sum.factors.begin();
+      sum.factors.size() == 1 && magnitude(factor) == 1) {
     const Expr& term = unknowns_[variable].term;
     if (const Field* f = logic.field_of(term)) {
       const guard::IntRange range = guard::range_of(semantics::number_type(f->type.kind));
-      if (factor * (factor > 0 ? range.greatest : range.least) + sum.constant <= 0) return logic.yes;
+      if (factor * (factor > 0 ? range.greatest : range.least) + sum.constant <= 0)
+        return logic.yes;
     }
-    return factor > 0 ? logic.at_most(term, numeral(logic, -sum.constant)) : logic.at_most(numeral(logic, sum.constant), term);
+    return factor > 0 ? logic.at_most(term, numeral(logic, -sum.constant))
+                      : logic.at_most(numeral(logic, sum.constant), term);
   }
   z3::expr_vector parts(logic.context());
   for (const auto& [variable, factor] : sum.factors)
-    parts.push_back(factor == 1 ? unknowns_[variable].term : Expr(numeral(logic, factor) * unknowns_[variable].term));
+    parts.push_back(factor == 1 ? unknowns_[variable].term
+                                : Expr(numeral(logic, factor) * unknowns_[variable].term));
   return logic.at_most(z3::sum(parts), numeral(logic, -sum.constant));
 }
 

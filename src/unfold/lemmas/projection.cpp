@@ -12,7 +12,8 @@ Expr Valuation::operator()(const Expr& e) {
     plain = plain.arg(is(model_.eval(plain.arg(0), true), logic_.yes) ? 1 : 2);
   // The facts know no box, so a box is its own value.
   const Field* holding = logic_.boxed_in(plain);
-  Expr value = holding != nullptr ? logic_.box(*holding, model_.eval(plain.arg(0), true)) : Expr(model_.eval(plain, true));
+  Expr value = holding != nullptr ? logic_.box(*holding, model_.eval(plain.arg(0), true))
+                                  : Expr(model_.eval(plain, true));
   if (logic_.is_reference(value) && is(value, model_.eval(logic_.null, true))) value = logic_.null;
   return values_.emplace(e, value).first->second;
 }
@@ -27,7 +28,8 @@ namespace {
 
 class Projection {
  public:
-  Projection(Logic& logic, Valuation& value, const Subject& subject) : logic_(logic), value_(value), subject_(subject) {
+  Projection(Logic& logic, Valuation& value, const Subject& subject)
+      : logic_(logic), value_(value), subject_(subject) {
     for (const Expr& constant : subject.inner_constants) is_inner_.emplace(constant, true);
     objects_.emplace(logic.null, logic.null);
     objects_.emplace(value(subject.root), subject.root);
@@ -39,8 +41,11 @@ class Projection {
     require(subject_.formula);
     ExprSet roots;
     for (const Expr& root : subject_.new_roots) roots.insert(object_of(root));
-    const auto is_free = [&](const Expr& r) { return new_objects_.contains(r) && !linked_.contains(r); };
-    if (roots.size() < subject_.new_roots.size() || !std::ranges::all_of(roots, is_free)) throw NoLemma{};
+    const auto is_free = [&](const Expr& r) {
+      return new_objects_.contains(r) && !linked_.contains(r);
+    };
+    if (roots.size() < subject_.new_roots.size() || !std::ranges::all_of(roots, is_free))
+      throw NoLemma{};
     for (const Expr& bound : std::move(constraints_).projected(logic_)) keep(bound);
     return {std::move(kept_), linked_.contains(subject_.root)};
   }
@@ -52,7 +57,8 @@ class Projection {
     const Field* f = logic_.field_of(e);
     bool found = f != nullptr && f->is_link && may_be_root(e.arg(0));
     for (const Expr& operand : operands_of(e)) found |= is_inner(operand);
-    if (!found && logic_.is_reference(e) && kind_of(e) != Z3_OP_ITE && logic_.boxed_in(e) == nullptr)
+    if (!found && logic_.is_reference(e) && kind_of(e) != Z3_OP_ITE &&
+        logic_.boxed_in(e) == nullptr)
       objects_.emplace(value_(e), e);
     return is_inner_.emplace(e, found).first->second;
   }
@@ -67,7 +73,9 @@ class Projection {
   void require(const Expr& formula) {
     if (!required_.insert(formula).second) return;
     const bool holds = value_.holds(formula);
-    const auto keep_as_it_is = [&](const Expr& outer) { keep(holds ? outer : logic_.negated(outer)); };
+    const auto keep_as_it_is = [&](const Expr& outer) {
+      keep(holds ? outer : logic_.negated(outer));
+    };
     if (!is_inner(formula)) return keep_as_it_is(formula);
     const Exprs parts = operands_of(formula);
     switch (const Z3_decl_kind kind = kind_of(formula)) {
@@ -95,8 +103,10 @@ class Projection {
   /// Of the parts that have this value, one that is required already costs nothing.
   Expr deciding(const Exprs& parts, bool wanted) {
     Exprs fitting;
-    std::ranges::copy_if(parts, std::back_inserter(fitting), [&](const Expr& part) { return value_.holds(part) == wanted; });
-    const auto known = std::ranges::find_if(fitting, [&](const Expr& part) { return required_.contains(part); });
+    std::ranges::copy_if(parts, std::back_inserter(fitting),
+                         [&](const Expr& part) { return value_.holds(part) == wanted; });
+    const auto known =
+        std::ranges::find_if(fitting, [&](const Expr& part) { return required_.contains(part); });
     return known != fitting.end() ? *known : fitting.at(0);
   }
 
@@ -110,11 +120,13 @@ class Projection {
     if (logic_.is_reference(a)) {
       const Expr x = object_of(a), y = object_of(b);
       if (logic_.boxed_in(x) != nullptr && logic_.boxed_in(y) != nullptr) throw NoLemma{};
-      return new_objects_.contains(x) || new_objects_.contains(y) ? logic_.truth(is(x, y)) : logic_.same(x, y);
+      return new_objects_.contains(x) || new_objects_.contains(y) ? logic_.truth(is(x, y))
+                                                                  : logic_.same(x, y);
     }
     if (!logic_.is_tag(a) || b.num_args() > 0) throw NoLemma{};
     const Expr object = object_of(a.arg(0));
-    return new_objects_.contains(object) ? logic_.truth(holds) : logic_.same(logic_.tag_of(object), b);
+    return new_objects_.contains(object) ? logic_.truth(holds)
+                                         : logic_.same(logic_.tag_of(object), b);
   }
 
   /// Returns null, an outer reference, or the constant of a new object.
@@ -139,7 +151,9 @@ class Projection {
     if (f == nullptr) return term;
     const Expr holder = object_of(term.arg(0));
     // Another name of the root would keep the links that the root had.
-    if (is(holder, logic_.null) || (f->is_link && may_be_root(term.arg(0)) && !is(holder, subject_.root))) throw NoLemma{};
+    if (is(holder, logic_.null) ||
+        (f->is_link && may_be_root(term.arg(0)) && !is(holder, subject_.root)))
+      throw NoLemma{};
     if (f->is_link) linked_.insert(holder);
     return logic_.content(*f, holder);
   }
@@ -166,7 +180,8 @@ class Projection {
     const Z3_decl_kind kind = kind_of(comparison);
     const Wide value = constraints_.value_of(difference);
     if (kind == Z3_OP_EQ && value == 0) return constraints_.add_zero(difference);
-    const bool zero_is_below = kind == Z3_OP_LE || kind == Z3_OP_GT, zero_is_above = kind == Z3_OP_GE || kind == Z3_OP_LT;
+    const bool zero_is_below = kind == Z3_OP_LE || kind == Z3_OP_GT,
+               zero_is_above = kind == Z3_OP_GE || kind == Z3_OP_LT;
     const bool is_below = value < 0 || (value == 0 && zero_is_below);
     if (!is_below) difference = Sum{}.plus(difference, -1);
     if (!(is_below ? zero_is_below : zero_is_above)) ++difference.constant;
@@ -182,11 +197,13 @@ class Projection {
       case Z3_OP_UMINUS: return sum.plus(sum_of(parts[0]), -1);
       case Z3_OP_ADD:
       case Z3_OP_SUB:
-        for (std::size_t i = 0; i < parts.size(); ++i) sum = sum.plus(sum_of(parts[i]), kind == Z3_OP_SUB && i > 0 ? -1 : 1);
+        for (std::size_t i = 0; i < parts.size(); ++i)
+          sum = sum.plus(sum_of(parts[i]), kind == Z3_OP_SUB && i > 0 ? -1 : 1);
         return sum;
       case Z3_OP_UNINTERPRETED: return variable_of(term);
       case Z3_OP_MUL:
-        if (parts.size() == 2 && parts[0].is_numeral()) return sum.plus(sum_of(parts[1]), wide_of(parts[0]));
+        if (parts.size() == 2 && parts[0].is_numeral())
+          return sum.plus(sum_of(parts[1]), wide_of(parts[0]));
         [[fallthrough]];
       default: return pinned(term);
     }
@@ -195,7 +212,9 @@ class Projection {
   Sum variable_of(const Expr& term) {
     const Expr cell = is_inner(term) ? cell_of(term) : term;
     const bool is_chosen = is_hidden(cell);
-    const Sum variable = constraints_.variable(cell, wide_of(value_(term)), is_chosen ? Constraints::Role::hidden : Constraints::Role::kept);
+    const Sum variable =
+        constraints_.variable(cell, wide_of(value_(term)),
+                              is_chosen ? Constraints::Role::hidden : Constraints::Role::kept);
     if (is_chosen) require_type(term);
     return variable;
   }

@@ -14,7 +14,8 @@ namespace heapsum::unfold {
 /// The values of terms in a model, with values for further constants.
 class Valuation {
  public:
-  Valuation(Logic& logic, const z3::model& model) : logic_(logic), model_(model), rewriter_(logic) {}
+  Valuation(Logic& logic, const z3::model& model)
+      : logic_(logic), model_(model), rewriter_(logic) {}
 
   void put(const Exprs& constants, const Exprs& values) { rewriter_.put(constants, values); }
   Expr operator()(const Expr& e);

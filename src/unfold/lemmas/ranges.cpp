@@ -21,7 +21,8 @@ using Row = std::vector<std::vector<CaseRange>>;  // by recursion and case
 
 Ranges::Measures measures_of(Logic& logic, RecursionId id) {
   constexpr std::size_t kMostFlags = 3, kMostRelated = 4;
-  Ranges::Measures m{level_of(logic, id, arbitrary_arguments(logic, id)), arbitrary_results(logic, id), {}, {}};
+  Ranges::Measures m{
+      level_of(logic, id, arbitrary_arguments(logic, id)), arbitrary_results(logic, id), {}, {}};
   const Recursion& recursion = logic.plan.recursions[id];
   Exprs flags, numbers;
   const auto sort_in = [&](const Expr& e) {
@@ -38,9 +39,11 @@ Ranges::Measures measures_of(Logic& logic, RecursionId id) {
   m.quantities = numbers;
   for (std::size_t i = 0; i < related; ++i)
     for (std::size_t j = 0; j < i; ++j) m.quantities.emplace_back(numbers[i] - numbers[j]);
-  for (std::size_t i = 0, count = m.quantities.size(); i < count; ++i) m.quantities.emplace_back(-m.quantities[i]);
+  for (std::size_t i = 0, count = m.quantities.size(); i < count; ++i)
+    m.quantities.emplace_back(-m.quantities[i]);
 
-  if (const Expr is_good = is_valid(logic, id, m.results); !is(is_good, logic.yes)) flags.insert(flags.begin(), is_good);
+  if (const Expr is_good = is_valid(logic, id, m.results); !is(is_good, logic.yes))
+    flags.insert(flags.begin(), is_good);
   for (std::size_t bits = 0; bits < std::size_t{1} << flags.size(); ++bits) {
     Exprs literals;
     for (std::size_t i = 0; i < flags.size(); ++i)
@@ -67,7 +70,8 @@ Expr lemma_of(const Logic& logic, const Ranges::Measures& m, const std::vector<C
   return logic.all(cases);
 }
 
-Expr instance_of(Logic& logic, const Expr& lemma, const Ranges::Measures& m, const Level::Call& call, const Reader& read) {
+Expr instance_of(Logic& logic, const Expr& lemma, const Ranges::Measures& m,
+                 const Level::Call& call, const Reader& read) {
   Rewriter rewriter(logic, read);
   rewriter.put(m.level.arguments, call.arguments);
   rewriter.put(m.results, call.results);
@@ -146,7 +150,8 @@ class Derivation {
     const Scope of_level(facts_);
     facts_.add(m.level.types(logic_, id));
     facts_.add(m.level.ends_normally(logic_));
-    for (std::size_t i = 0; i < m.results.size(); ++i) facts_.add(logic_.same(m.results[i], m.level.results[i]));
+    for (std::size_t i = 0; i < m.results.size(); ++i)
+      facts_.add(logic_.same(m.results[i], m.level.results[i]));
     assume_calls(m.level, of_calls);
     for (std::size_t c = 0; c < m.cases.size(); ++c) {
       const Scope of_case(facts_);
@@ -183,8 +188,10 @@ class Derivation {
     const bool is_above = may_exceed(quantity, guess);
     std::int64_t exceeded = guess, kept = guess;
     for (std::int64_t step = 1; true; step *= 2) {
-      const std::int64_t probe = std::clamp(is_above ? guess + step : guess - step, -kNoBound, kNoBound);
-      const bool is_exceeded = probe == -kNoBound || (probe != kNoBound && may_exceed(quantity, probe));
+      const std::int64_t probe =
+          std::clamp(is_above ? guess + step : guess - step, -kNoBound, kNoBound);
+      const bool is_exceeded =
+          probe == -kNoBound || (probe != kNoBound && may_exceed(quantity, probe));
       (is_exceeded ? exceeded : kept) = probe;
       if (is_exceeded != is_above) break;
     }
@@ -215,16 +222,20 @@ struct Ranges::Table {
 Ranges::Ranges(Logic& logic, const Limits& limits, Costs& costs, std::shared_ptr<const Table> known)
     : logic_(logic), table_(std::move(known)) {
   constexpr std::uint32_t kMostRows = 64, kRowsWithoutBound = 4;
-  for (RecursionId id = 0; id < logic.plan.recursions.size(); ++id) measures_.push_back(measures_of(logic, id));
+  for (RecursionId id = 0; id < logic.plan.recursions.size(); ++id)
+    measures_.push_back(measures_of(logic, id));
   if (table_) return;
   Facts facts(logic, limits, costs);
   Derivation derivation(logic, facts, measures_);
-  const std::uint32_t rows = limits.levels == semantics::kUnbounded ? kRowsWithoutBound : std::min(limits.levels, kMostRows);
+  const std::uint32_t rows = limits.levels == semantics::kUnbounded
+                                 ? kRowsWithoutBound
+                                 : std::min(limits.levels, kMostRows);
   bool grows = true;
   for (std::uint32_t levels = 1; grows && levels <= rows; ++levels) grows = derivation.deepen();
   if (grows && rows < limits.levels) derivation.rows.push_back(derivation.for_any_depth());
   Table table{derivation.rows, {}};
-  for (RecursionId id = 0; id < measures_.size(); ++id) table.wrapping.push_back(derivation.wrapping(id));
+  for (RecursionId id = 0; id < measures_.size(); ++id)
+    table.wrapping.push_back(derivation.wrapping(id));
   table_ = std::make_shared<const Table>(std::move(table));
 }
 
@@ -240,7 +251,10 @@ Expr Ranges::of(const Level::Call& call, std::uint32_t levels, const Reader& rea
   const Measures& m = measures_[call.recursion];
   auto lemma = lemmas_.find({call.recursion, row});
   if (lemma == lemmas_.end())
-    lemma = lemmas_.emplace(std::pair(call.recursion, row), lemma_of(logic_, m, table_->rows[row][call.recursion])).first;
+    lemma = lemmas_
+                .emplace(std::pair(call.recursion, row),
+                         lemma_of(logic_, m, table_->rows[row][call.recursion]))
+                .first;
   return instance_of(logic_, lemma->second, m, call, read);
 }
 

@@ -27,7 +27,8 @@ Facts::Facts(Logic& logic, const Limits& limits, Costs& costs)
   try {
     watch_.emplace([&budget] { return budget.is_expired() || budget.lacks_memory(); },
                    [&logic] { logic.context().interrupt(); });
-  } catch (const std::system_error&) {  // there are no more threads, but the effort is still limited
+  } catch (
+      const std::system_error&) {  // there are no more threads, but the effort is still limited
   }
 }
 
@@ -70,7 +71,8 @@ Answer Facts::check(const Exprs& assumptions) {
   costs_.seconds += std::chrono::duration<double>(Budget::Clock::now() - begin).count();
   ++costs_.queries;
   const std::uint64_t work =
-      counts ? kWorkOfQuery + static_cast<std::uint32_t>(solver::z3_steps(solver_) - steps) / kStepsOfWork
+      counts ? kWorkOfQuery +
+                   static_cast<std::uint32_t>(solver::z3_steps(solver_) - steps) / kStepsOfWork
              : 4 * kWorkOfQuery;
   costs_.work += work;
   limits_.of_solver.budget.charge(work);

@@ -146,7 +146,8 @@ Expr unwrapped(const Expr& e) {
     return e;
   const Expr exact = e.arg(0).arg(0);
   const bool is_wrapped = is(e.arg(1).arg(1), exact) && e.arg(0).arg(1).is_numeral() &&
-                          kind_of(e.arg(1).arg(0)) == Z3_OP_LE && kind_of(exact) != Z3_OP_UNINTERPRETED;
+                          kind_of(e.arg(1).arg(0)) == Z3_OP_LE &&
+                          kind_of(exact) != Z3_OP_UNINTERPRETED;
   return is_wrapped ? exact : e;
 }
 

@@ -75,13 +75,22 @@ Expr Logic::choose(const Expr& condition, const Expr& a, const Expr& b) const {
                                          : z3::ite(condition, a, b);
 }
 
+bool Logic::is_like_literal(const Expr& e) const {
+  if (e.is_numeral() || signs_.contains(e)) return true;
+  return kind_of(e) == Z3_OP_ITE &&
+         (e.arg(1).is_numeral() || signs_.contains(e.arg(1)) || signs_.contains(e.arg(2)));
+}
+
 Expr Logic::same(const Expr& a, const Expr& b) const {
   if (is(a, b)) return yes;
   if (a.is_bool()) return choose(a, b, negated(b));
   if (a.is_numeral() && b.is_numeral()) return no;
+  if (!signs_.empty() &&
+      ((signs_.contains(a) && is(b, number(0))) || (signs_.contains(b) && is(a, number(0)))))
+    return no;
   const bool are_references = is_reference(a);
   for (const auto& [x, y] : {std::pair(a, b), std::pair(b, a)})
-    if (kind_of(x) == Z3_OP_ITE && (are_references || (y.is_numeral() && x.arg(1).is_numeral())))
+    if (kind_of(x) == Z3_OP_ITE && (are_references || (y.is_numeral() && is_like_literal(x))))
       return choose(x.arg(0), same(x.arg(1), y), same(x.arg(2), y));
   if (are_references && (boxed_in(a) != nullptr || boxed_in(b) != nullptr))
     return boxed_in(a) == boxed_in(b) ? same(a.arg(0), b.arg(0)) : no;
@@ -91,10 +100,12 @@ Expr Logic::same(const Expr& a, const Expr& b) const {
 Expr Logic::at_most(const Expr& a, const Expr& b) const {
   if (is(a, b)) return yes;
   if (a.is_numeral() && b.is_numeral()) return (a <= b).simplify();
+  if (!signs_.empty() && signs_.contains(a) && is(b, number(0))) return truth(signs_.at(a) < 0);
+  if (!signs_.empty() && signs_.contains(b) && is(a, number(0))) return truth(signs_.at(b) > 0);
   // The result of a comparator is a choice among literals, and is then compared with one.
-  if (b.is_numeral() && kind_of(a) == Z3_OP_ITE && a.arg(1).is_numeral())
+  if (b.is_numeral() && kind_of(a) == Z3_OP_ITE && is_like_literal(a))
     return choose(a.arg(0), at_most(a.arg(1), b), at_most(a.arg(2), b));
-  if (a.is_numeral() && kind_of(b) == Z3_OP_ITE && b.arg(1).is_numeral())
+  if (a.is_numeral() && kind_of(b) == Z3_OP_ITE && is_like_literal(b))
     return choose(b.arg(0), at_most(a, b.arg(1)), at_most(a, b.arg(2)));
   return a <= b;
 }
@@ -147,8 +158,8 @@ const Field& Logic::field(ClassId of, syntax::FieldSlot slot) {
   const Field*& known = by_slot_[{owner, slot}];
   if (known != nullptr) return *known;
   const syntax::Type type = declared.type.resolved;
-  known = &fields_.emplace_back(Field{fresh_function({reference_}, sort_of(type)), owner, slot, type,
-                                      fields_.size(), plan.links.contains({owner, slot}),
+  known = &fields_.emplace_back(Field{fresh_function({reference_}, sort_of(type)), owner, slot,
+                                      type, fields_.size(), plan.links.contains({owner, slot}),
                                       declared.is_ghost});
   by_function_.emplace(known->content, known);
   return *known;
@@ -176,6 +187,11 @@ Expr Logic::is_input(const Expr& value, syntax::Type type) {
   if (!program.constants.empty() && syntax::is_subclass(program, *program.string, type.of))
     cases.push_back(has_tag(value, *program.string, Origin::constant));
   return any(cases);
+}
+
+Expr Logic::has_type(const Expr& value, syntax::Type type) {
+  if (type.kind != syntax::Type::Kind::object) return is_input(value, type);
+  return either(same(value, null), is_of(value, subclasses(type.of)));
 }
 
 const Expr& Logic::tag(ClassId of, Origin origin) const {

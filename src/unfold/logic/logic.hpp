@@ -87,6 +87,8 @@ class Logic {
   [[nodiscard]] Expr same(const Expr& a, const Expr& b) const;
   [[nodiscard]] Expr at_most(const Expr& a, const Expr& b) const;
   [[nodiscard]] Expr less(const Expr& a, const Expr& b) const { return negated(at_most(b, a)); }
+  /// Returns the number, whose comparisons with 0 are folded from now on. Requires: it always has this sign.
+  Expr with_sign(const Expr& number, int sign) { return signs_.emplace(number, sign).first->first; }
   [[nodiscard]] std::vector<Leaf> leaves(const Expr& e) const;
 
   // Values.
@@ -109,6 +111,8 @@ class Logic {
   [[nodiscard]] Expr content(const Field& f, const Expr& holder) const;
   /// States that the input may hold the value in a field or parameter of the type.
   Expr is_input(const Expr& value, syntax::Type type);
+  /// The same for a value that the method may have stored.
+  Expr has_type(const Expr& value, syntax::Type type);
   /// The tag of an object is a token that says its class and its origin.
   [[nodiscard]] Expr tag_of(const Expr& object) const;
   [[nodiscard]] bool is_tag(const Expr& e) const { return z3::eq(e.decl(), tag_); }
@@ -129,6 +133,8 @@ class Logic {
 
  private:
   [[nodiscard]] const Expr& tag(syntax::ClassId of, guard::Kind::Origin origin) const;
+  /// True if the term is a literal, has a known sign, or is a choice that has such a term.
+  [[nodiscard]] bool is_like_literal(const Expr& e) const;
   [[nodiscard]] Expr joined(const Exprs& parts, const Expr& neutral) const;
 
   solver::Context owned_;
@@ -137,6 +143,7 @@ class Logic {
   int names_ = 0;
   z3::func_decl tag_;
   Exprs tokens_;
+  ExprMap<int> signs_;
   std::deque<Field> fields_;
   std::map<std::pair<syntax::ClassId, syntax::FieldSlot>, const Field*> by_slot_;
   std::unordered_map<Z3_func_decl, const Field*> by_function_, boxed_;

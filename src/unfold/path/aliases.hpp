@@ -10,7 +10,9 @@ class Aliases {
  public:
   Aliases(Logic& logic, Facts& facts, Calls& calls) : logic_(logic), facts_(facts), calls_(calls) {}
 
-  [[nodiscard]] bool is_known_false(const Expr& equation) const { return apart_.contains(equation); }
+  [[nodiscard]] bool is_known_false(const Expr& equation) const {
+    return apart_.contains(equation);
+  }
 
   /// The holder is about to be read, so the query may use what its own calls say.
   bool are_apart(const Expr& holder, const Expr& other) {
@@ -29,7 +31,9 @@ class Aliases {
   void tell_roots_apart() {
     for (const Subtree& subtree : calls_.subtrees()) {
       const Expr& root = subtree.root;
-      if (!subtree.is_awake || subtree.calls.empty() || !calls_.is_object(root) || !facts_.note(tried_, root)) continue;
+      if (!subtree.is_awake || subtree.calls.empty() || !calls_.is_object(root) ||
+          !facts_.note(tried_, root))
+        continue;
       Exprs equations;
       for (const Expr& other : distinct_) equations.push_back(logic_.same(root, other));
       if (!facts_.refutes(logic_.any(equations))) continue;

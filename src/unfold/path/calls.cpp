@@ -23,7 +23,9 @@ Expr Calls::read(const Field& f, const Expr& holder) {
   return content;
 }
 
-Expr Calls::claim(const Expr& object, std::size_t token) const { return claim_(object) == logic_.token(token); }
+Expr Calls::claim(const Expr& object, std::size_t token) const {
+  return claim_(object) == logic_.token(token);
+}
 
 std::size_t Calls::index_of(const Expr& root) {
   if (facts_.note(by_root_, root, subtrees_.size())) facts_.append(subtrees_, Subtree{root});
@@ -32,7 +34,9 @@ std::size_t Calls::index_of(const Expr& root) {
 
 const Subtree* Calls::subtree_at(const Expr& root) const {
   const auto found = by_root_.find(root);
-  return found == by_root_.end() || subtrees_[found->second].calls.empty() ? nullptr : &subtrees_[found->second];
+  return found == by_root_.end() || subtrees_[found->second].calls.empty()
+             ? nullptr
+             : &subtrees_[found->second];
 }
 
 bool Calls::is_awake(const Expr& object) const {
@@ -42,7 +46,8 @@ bool Calls::is_awake(const Expr& object) const {
 
 bool Calls::has_open_subtree() const {
   return std::ranges::any_of(beyond_, [&](const Expr& root) { return !nulls_.contains(root); }) ||
-         std::ranges::any_of(subtrees_, [&](const Subtree& s) { return s.waits() && !nulls_.contains(s.root); });
+         std::ranges::any_of(
+             subtrees_, [&](const Subtree& s) { return s.waits() && !nulls_.contains(s.root); });
 }
 
 Exprs Calls::compared_with(const Expr& e) const {
@@ -56,19 +61,22 @@ std::uint32_t Calls::levels_left(const Call& call) const {
 
 /// An error makes the whole invariant false, also under a negation. So the input must not get there.
 Hooks Calls::hooks(const Expr& live, std::uint32_t level) {
-  return {
-      .read = reader(),
-      .call = [=, this](RecursionId id, const Exprs& arguments, const Expr& guard) {
-        return wait({id, arguments, logic_.both(live, guard), {}}, level + 1);
-      },
-      .fail = [=, this](const Site&, const Expr& guard) { facts_.add(logic_.negated(logic_.both(live, guard))); },
-      .is_object = [this](const Expr& e) { return is_object(e); },
-      .compare = [this](const Expr& a, const Expr& b) {
-        for (const auto& [one, other] : {std::pair(a, b), std::pair(b, a)}) {
-          facts_.note(compared_, one, Exprs{});
-          facts_.append(compared_.at(one), other);
-        }
-      }};
+  return {.read = reader(),
+          .call =
+              [=, this](RecursionId id, const Exprs& arguments, const Expr& guard) {
+                return wait({id, arguments, logic_.both(live, guard), {}}, level + 1);
+              },
+          .fail = [=, this](
+                      const Site&,
+                      const Expr& guard) { facts_.add(logic_.negated(logic_.both(live, guard))); },
+          .is_object = [this](const Expr& e) { return is_object(e); },
+          .compare =
+              [this](const Expr& a, const Expr& b) {
+                for (const auto& [one, other] : {std::pair(a, b), std::pair(b, a)}) {
+                  facts_.note(compared_, one, Exprs{});
+                  facts_.append(compared_.at(one), other);
+                }
+              }};
 }
 
 // UNFOLD unfold/wait                                         ours
@@ -88,15 +96,19 @@ Exprs Calls::wait(const Level::Call& made, std::uint32_t level) {
   Subtree& subtree = subtrees_[index_of(made.arguments[recursion.root])];
   auto known = std::ranges::find_if(subtree.calls, [&](std::size_t i) {
     const Call& c = calls_[i];
-    return c.recursion == made.recursion && c.level == level && std::ranges::equal(c.arguments, made.arguments, ByAddress());
+    return c.recursion == made.recursion && c.level == level &&
+           std::ranges::equal(c.arguments, made.arguments, ByAddress());
   });
   if (known == subtree.calls.end()) {
     facts_.append(subtree.calls, calls_.size());
     known = subtree.calls.end() - 1;
     const Call& call = facts_.append(
-        calls_, Call{{made.recursion, made.arguments, logic_.fresh(logic_.yes.get_sort()), arbitrary_results(logic_, made.recursion)}, level});
+        calls_, Call{{made.recursion, made.arguments, logic_.fresh(logic_.yes.get_sort()),
+                      arbitrary_results(logic_, made.recursion)},
+                     level});
     for (std::size_t i = 0; i < call.results.size(); ++i)
-      if (call.results[i].is_int()) facts_.add(logic_.is_input(call.results[i], recursion.results[i]));
+      if (call.results[i].is_int())
+        facts_.add(logic_.is_input(call.results[i], recursion.results[i]));
     facts_.add(logic_.implies(call.guard, logic_.negated(logic_.same(subtree.root, logic_.null))));
     if (subtree.is_awake) {
       due_.push_back(*known);
@@ -119,7 +131,9 @@ void Calls::unfold_due() {
     due_.pop_front();
     ++unfoldings_;
     Hooks within = hooks(call.guard, call.level);
-    within.may_wrap = [&](syntax::ExprId at, const Expr&) { return ranges_.may_wrap(call.recursion, at); };
+    within.may_wrap = [&](syntax::ExprId at, const Expr&) {
+      return ranges_.may_wrap(call.recursion, at);
+    };
     const Exprs results = evaluated(logic_, within, call.recursion, call.arguments);
     for (std::size_t i = 0; i < results.size(); ++i)
       facts_.add(logic_.implies(call.guard, logic_.same(call.results[i], results[i])));

@@ -30,14 +30,18 @@ Completion::Closure Completion::closure_of(const Subtree& subtree) {
     cases.push_back(exists.as_it_is);
     for (std::size_t token = 1; token < Logic::kFreeTokens && closure.token == 0; ++token)
       if (std::ranges::count(closures_, token, &Closure::token) == 0) closure.token = token;
-    if (closure.token != 0) cases.push_back(logic_.both(exists.with_new_links, calls_.claim(subtree.root, closure.token)));
+    if (closure.token != 0)
+      cases.push_back(
+          logic_.both(exists.with_new_links, calls_.claim(subtree.root, closure.token)));
   }
   facts_.add(logic_.implies(closure.literal, logic_.any(cases)));
   return closure;
 }
 
 void Completion::close_waiting() {
-  std::erase_if(closures_, [](const Closure& c) { return c.subtree != nullptr && (!c.subtree->waits() || c.subtree->calls.size() != c.calls); });
+  std::erase_if(closures_, [](const Closure& c) {
+    return c.subtree != nullptr && (!c.subtree->waits() || c.subtree->calls.size() != c.calls);
+  });
   std::unordered_set<const Subtree*> closed;
   for (const Closure& closure : closures_) closed.insert(closure.subtree);
   for (const Subtree& subtree : calls_.subtrees())
@@ -45,8 +49,11 @@ void Completion::close_waiting() {
   for (; closed_rechecks_ < rechecks_.all().size(); ++closed_rechecks_) {
     const Recheck& call = rechecks_.all()[closed_rechecks_];
     if (call.is_unfolded) continue;
-    closures_.push_back({.subtree = nullptr, .literal = logic_.fresh(logic_.yes.get_sort()), .recheck = closed_rechecks_});
-    facts_.add(logic_.implies(closures_.back().literal, logic_.implies(call.guard, call.is_matched)));
+    closures_.push_back({.subtree = nullptr,
+                         .literal = logic_.fresh(logic_.yes.get_sort()),
+                         .recheck = closed_rechecks_});
+    facts_.add(
+        logic_.implies(closures_.back().literal, logic_.implies(call.guard, call.is_matched)));
   }
 }
 
@@ -74,7 +81,9 @@ Answer Completion::run(std::optional<std::size_t> most_subtrees) {
   const std::uint64_t rounds = kRounds + (is_bounded ? 3 * std::uint64_t{levels_} : 0);
   const auto size = [&] { return calls_.all().size() + rechecks_.all().size(); };
   const std::uint64_t most = size() + (is_bounded ? kMostCalls : kMostCallsWithoutBound);
-  for (std::uint64_t round = 0; round < rounds && size() <= most && unfolded_.size() <= most_subtrees.value_or(most); ++round) {
+  for (std::uint64_t round = 0;
+       round < rounds && size() <= most && unfolded_.size() <= most_subtrees.value_or(most);
+       ++round) {
     close_waiting();
     std::vector<Closure> opened;
     const Answer answer = open_cores(opened);

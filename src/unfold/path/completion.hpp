@@ -12,8 +12,13 @@ class Completion {
   /// With `to_the_end`, no lemma stands in for a subtree, so that a model is a whole input.
   enum class Depth : std::uint8_t { with_lemmas, to_the_end };
   Completion(Session& session, Depth depth)
-      : logic_(session.logic), facts_(session.facts), calls_(session.calls), rechecks_(session.rechecks),
-        lemmas_(depth == Depth::with_lemmas ? &session.existence : nullptr), levels_(session.limits.levels), scope_(facts_) {}
+      : logic_(session.logic),
+        facts_(session.facts),
+        calls_(session.calls),
+        rechecks_(session.rechecks),
+        lemmas_(depth == Depth::with_lemmas ? &session.existence : nullptr),
+        levels_(session.limits.levels),
+        scope_(facts_) {}
 
   /// Gives up, with `unknown`, after a fixed number of rounds and of calls. After `sat`, the facts have a model.
   Answer run(std::optional<std::size_t> most_subtrees = {});

@@ -15,11 +15,14 @@ namespace {
 
 class TermPrinter {
  public:
-  TermPrinter(Session& session, const Names& names) : s_(session), logic_(session.logic), names_(names) {
+  TermPrinter(Session& session, const Names& names)
+      : s_(session), logic_(session.logic), names_(names) {
     const syntax::Program& program = logic_.program;
-    words_ = {{logic_.null, "null"}, {logic_.self, "this"}, {logic_.yes, "true"}, {logic_.no, "false"}};
+    words_ = {
+        {logic_.null, "null"}, {logic_.self, "this"}, {logic_.yes, "true"}, {logic_.no, "false"}};
     for (std::size_t i = 1; i < s_.mirror.roots().size(); ++i)
-      words_.emplace(s_.mirror.roots()[i], names.variable(program[program.entry].parameters[i - 1].name));
+      words_.emplace(s_.mirror.roots()[i],
+                     names.variable(program[program.entry].parameters[i - 1].name));
     for (const Call& call : s_.calls.all()) {
       callers_.insert(call.guard);
       for (const Expr& result : call.results) results_.emplace(result, &call);
@@ -43,7 +46,9 @@ class TermPrinter {
     std::vector<std::string> all;
     for (std::size_t i = 0; i < call.arguments.size(); ++i) {
       const bool is_receiver = recursion.parameters[i].slot.index() == 0;
-      if (!is_receiver || (!is(call.arguments[i], logic_.self) && !is(call.arguments[i], logic_.null)) || recursion.root == i)
+      if (!is_receiver ||
+          (!is(call.arguments[i], logic_.self) && !is(call.arguments[i], logic_.null)) ||
+          recursion.root == i)
         all.push_back(text(call.arguments[i]));
     }
     return all;
@@ -58,7 +63,8 @@ class TermPrinter {
     if (left_ == 0) return "...";
     --left_;
     if (logic_.boxed_in(e) != nullptr) return part(e.arg(0));
-    if (const auto call = results_.find(e); call != results_.end()) return result_of(*call->second, e);
+    if (const auto call = results_.find(e); call != results_.end())
+      return result_of(*call->second, e);
     if (logic_.is_tag(e)) return "class of " + operand(e.arg(0));
     Exprs operands = operands_of(e);
     switch (const Z3_decl_kind kind = kind_of(e)) {
@@ -71,7 +77,8 @@ class TermPrinter {
       case Z3_OP_UNINTERPRETED: return "...";
       default:
         // That the caller is made goes without saying.
-        if (kind == Z3_OP_AND) std::erase_if(operands, [&](const Expr& one) { return callers_.contains(one); });
+        if (kind == Z3_OP_AND)
+          std::erase_if(operands, [&](const Expr& one) { return callers_.contains(one); });
         return joined(operands, e.decl().name().str());
     }
   }
@@ -95,17 +102,23 @@ class TermPrinter {
 
   std::string access_path(Expr e) {
     std::vector<std::string> steps;
-    for (const Field* f = nullptr; (f = logic_.field_of(e)) != nullptr; e = e.arg(0)) steps.push_back(names_.field(f->owner, f->slot));
+    for (const Field* f = nullptr; (f = logic_.field_of(e)) != nullptr; e = e.arg(0))
+      steps.push_back(names_.field(f->owner, f->slot));
     if (!is(e, logic_.statics)) steps.push_back(operand(e));
     return fmt::format("{}", fmt::join(steps.rbegin(), steps.rend(), "."));
   }
 
   std::string result_of(const Call& call, const Expr& result) {
     const Recursion& recursion = logic_.plan.recursions[call.recursion];
-    const std::string of_call = fmt::format("{}({}, ...)", name_of(call), part(call.arguments[recursion.root]));
+    const std::string of_call =
+        fmt::format("{}({}, ...)", name_of(call), part(call.arguments[recursion.root]));
     for (std::size_t i = 1; i < call.results.size(); ++i)
       if (is(call.results[i], result))
-        return fmt::format("{} after {}", names_.variable(logic_.program[recursion.method].local_names[recursion.loop->outputs[i - 1].slot.index()]), of_call);
+        return fmt::format(
+            "{} after {}",
+            names_.variable(logic_.program[recursion.method]
+                                .local_names[recursion.loop->outputs[i - 1].slot.index()]),
+            of_call);
     return of_call;
   }
 
@@ -119,7 +132,8 @@ class TermPrinter {
 };
 
 /// Returns which of the claims the facts imply, and passes on each model that refutes some.
-std::vector<bool> implied(Session& s, const Exprs& claims, const std::function<void(const z3::model&)>& on_model = {}) {
+std::vector<bool> implied(Session& s, const Exprs& claims,
+                          const std::function<void(const z3::model&)>& on_model = {}) {
   std::vector<bool> open(claims.size(), true);
   while (true) {
     Exprs all;
@@ -134,7 +148,8 @@ std::vector<bool> implied(Session& s, const Exprs& claims, const std::function<v
     const z3::model model = s.facts.model();
     if (on_model) on_model(model);
     const std::vector<bool> before = open;
-    for (std::size_t i = 0; i < claims.size(); ++i) open[i] = open[i] && model.eval(claims[i], true).is_true();
+    for (std::size_t i = 0; i < claims.size(); ++i)
+      open[i] = open[i] && model.eval(claims[i], true).is_true();
     if (open == before) return std::vector(claims.size(), false);
   }
 }
@@ -151,15 +166,21 @@ std::vector<FoldedCall> waiting_calls(Session& s, TermPrinter& printer) {
   std::vector<std::optional<Expr>> values(waiting.size());
   const std::vector<bool> is_dead = implied(s, are_dead, [&](const z3::model& model) {
     for (std::size_t i = 0; i < waiting.size(); ++i)
-      if (!values[i] && model.eval(are_dead[i], true).is_false()) values[i] = model.eval(waiting[i]->results[0], true);
+      if (!values[i] && model.eval(are_dead[i], true).is_false())
+        values[i] = model.eval(waiting[i]->results[0], true);
   });
   // For each call: it is made whenever its root is not null, and it has one result.
   Exprs claims;
   for (std::size_t i = 0; i < waiting.size(); ++i) {
     const Recursion& recursion = logic.plan.recursions[waiting[i]->recursion];
     const bool has_value = values[i] && !recursion.loop && !logic.is_reference(*values[i]);
-    claims.push_back(is_dead[i] ? logic.yes : logic.implies(are_dead[i], logic.same(waiting[i]->arguments[recursion.root], logic.null)));
-    claims.push_back(has_value ? logic.either(are_dead[i], logic.same(waiting[i]->results[0], *values[i])) : logic.yes);
+    claims.push_back(
+        is_dead[i] ? logic.yes
+                   : logic.implies(are_dead[i],
+                                   logic.same(waiting[i]->arguments[recursion.root], logic.null)));
+    claims.push_back(has_value
+                         ? logic.either(are_dead[i], logic.same(waiting[i]->results[0], *values[i]))
+                         : logic.yes);
     if (!has_value) values[i].reset();
   }
   const std::vector<bool> holds = implied(s, claims);
@@ -179,14 +200,19 @@ std::vector<FoldedCall> waiting_calls(Session& s, TermPrinter& printer) {
 
 Folded folded_calls(Session& s, const Names& names) {
   TermPrinter printer(s, names);
-  Folded folded{waiting_calls(s, printer), {}, s.limits.levels != semantics::kUnbounded && s.calls.has_open_subtree()};
+  Folded folded{waiting_calls(s, printer),
+                {},
+                s.limits.levels != semantics::kUnbounded && s.calls.has_open_subtree()};
   for (const auto& [call, arguments] : s.mirror.rechecked()) {
     using enum guard::Call::Ending::Form;
     FoldedCall& shown = folded.rechecks.emplace_back();
     shown.method = names.method(syntax::MethodId(call->method));
-    shown.result = call->ending.form == error ? "error" : call->ending.form == holds ? "true" : "false";
+    shown.result = call->ending.form == error   ? "error"
+                   : call->ending.form == holds ? "true"
+                                                : "false";
     for (std::size_t i = 0; i < arguments.size(); ++i)
-      if (i > 0 || !(is(arguments[0], s.logic.self) || is(arguments[0], s.logic.null))) shown.arguments.push_back(printer.text(arguments[i]));
+      if (i > 0 || !(is(arguments[0], s.logic.self) || is(arguments[0], s.logic.null)))
+        shown.arguments.push_back(printer.text(arguments[i]));
   }
   return folded;
 }

@@ -14,7 +14,8 @@ using guard::Term;
 
 constexpr std::int64_t kLargestInt = std::numeric_limits<std::int32_t>::max();
 
-Mirror::Mirror(Logic& logic, Facts& facts, Calls& calls, Rechecks& rechecks, const guard::Terms& terms, guard::TraceView& view)
+Mirror::Mirror(Logic& logic, Facts& facts, Calls& calls, Rechecks& rechecks,
+               const guard::Terms& terms, guard::TraceView& view)
     : logic_(logic),
       facts_(facts),
       calls_(calls),
@@ -54,7 +55,8 @@ void Mirror::follow(const guard::Trace& trace) {
     const guard::Entry& entry = view_.links[i]->entry;
     // Paths part at tests, so these are the places to come back to.
     const auto* literal = std::get_if<guard::Literal>(&entry);
-    if (scopes_.empty() || std::holds_alternative<guard::Call>(entry) || (literal != nullptr && literal->role == guard::Literal::Role::test)) {
+    if (scopes_.empty() || std::holds_alternative<guard::Call>(entry) ||
+        (literal != nullptr && literal->role == guard::Literal::Role::test)) {
       facts_.push();
       scopes_.push_back(i);
     }
@@ -65,7 +67,10 @@ void Mirror::follow(const guard::Trace& trace) {
 
 Expr Mirror::object(std::uint32_t label) {
   const auto known = objects_.find(label);
-  return (known != objects_.end() ? known : objects_.emplace(label, logic_.fresh(logic_.null.get_sort())).first)->second;
+  return (known != objects_.end()
+              ? known
+              : objects_.emplace(label, logic_.fresh(logic_.null.get_sort())).first)
+      ->second;
 }
 
 std::optional<guard::TermId> Mirror::term_of(const Expr& image) const {
@@ -77,7 +82,8 @@ std::optional<guard::TermId> Mirror::term_of(const Expr& image) const {
 Expr Mirror::spelled(const Expr& reference, unsigned depth) const {
   constexpr unsigned kMostFields = 8;
   if (spellings_.empty() || calls_.subtree_at(reference) != nullptr) return reference;
-  if (const auto known = spellings_.find(reference); known != spellings_.end()) return known->second;
+  if (const auto known = spellings_.find(reference); known != spellings_.end())
+    return known->second;
   const Field* f = logic_.field_of(reference);
   if (f == nullptr || depth == kMostFields) return reference;
   const Expr other = logic_.content(*f, spelled(reference.arg(0), depth + 1));
@@ -97,14 +103,17 @@ Expr Mirror::read(const guard::Place& place) {
   const Expr holder = reference(place.base);
   enter(holder);
   std::vector<guard::WriteId> writes;
-  for (guard::WriteId w = place.after; w != guard::kAtEntry; w = view_.before(w)) writes.push_back(w);
+  for (guard::WriteId w = place.after; w != guard::kAtEntry; w = view_.before(w))
+    writes.push_back(w);
   Expr value = is(holder, logic_.null) ? logic_.default_of(f.type) : calls_.read(f, holder);
   if (place.access->is_exclusive && !f.is_ghost)
-    facts_.add(logic_.implies(logic_.negated(logic_.same(value, logic_.null)), holder_(value) == holder));
+    facts_.add(
+        logic_.implies(logic_.negated(logic_.same(value, logic_.null)), holder_(value) == holder));
   if (f.type.kind == syntax::Type::Kind::object && logic_.program[f.type.of].is_stream)
     facts_.add(logic_.negated(logic_.same(value, logic_.null)));
   for (auto w = writes.rbegin(); w != writes.rend(); ++w)
-    value = logic_.choose(logic_.same(holder, heap_.writes[*w - 1].holder), heap_.writes[*w - 1].value, value);
+    value = logic_.choose(logic_.same(holder, heap_.writes[*w - 1].holder),
+                          heap_.writes[*w - 1].value, value);
   if (view_.terms[place.base].form == Term::Form::select)
     value = logic_.choose(logic_.same(holder, logic_.null), logic_.default_of(f.type), value);
   return value;
@@ -130,7 +139,8 @@ void Mirror::add(const Term& term) {
     case Term::Form::select:
       image = reference(term.cases->back().value);
       for (std::size_t i = term.cases->size() - 1; i-- > 0;)
-        image = logic_.choose(formula((*term.cases)[i].guard), reference((*term.cases)[i].value), image);
+        image = logic_.choose(formula((*term.cases)[i].guard), reference((*term.cases)[i].value),
+                              image);
       break;
   }
   // A name keeps the choices of one term out of all terms that are built from it.
@@ -146,7 +156,8 @@ void Mirror::add(const Term& term) {
 void Mirror::add(const guard::Write& write) {
   const Expr holder = reference(write.place.base);
   if (write.cause != guard::Write::Cause::published) enter(holder);
-  facts_.append(heap_.writes, ChangedHeap::Write{&field_at(write.place), holder, image(write.value)});
+  facts_.append(heap_.writes,
+                ChangedHeap::Write{&field_at(write.place), holder, image(write.value)});
 }
 
 Exprs Mirror::arguments_of(const guard::Call& call) {
@@ -159,8 +170,11 @@ Rechecks::Result Mirror::recheck(const guard::Call& call) {
   ChangedHeap heap{.writes = {}, .allocated = heap_.allocated};
   // A later test may have shown that a reference is a root.
   for (const auto& [field, holder, value] : heap_.writes) {
-    const ChangedHeap::Write write{field, spelled(holder), logic_.is_reference(value) ? spelled(value) : value};
-    std::erase_if(heap.writes, [&](const ChangedHeap::Write& w) { return w.field == write.field && is(w.holder, write.holder); });
+    const ChangedHeap::Write write{field, spelled(holder),
+                                   logic_.is_reference(value) ? spelled(value) : value};
+    std::erase_if(heap.writes, [&](const ChangedHeap::Write& w) {
+      return w.field == write.field && is(w.holder, write.holder);
+    });
     heap.writes.push_back(write);
   }
   return rechecks_.call(syntax::MethodId(call.method), arguments_of(call), std::move(heap));
@@ -168,14 +182,19 @@ Rechecks::Result Mirror::recheck(const guard::Call& call) {
 
 /// A call that may not end is no pass, so it counts among those that return false. No completion has such a call.
 Expr Mirror::ends_as(const Rechecks::Result& result, const guard::Call::Ending& ending) const {
-  const auto is_ending = [&](std::int64_t number) { return logic_.same(result.ending, logic_.number(number)); };
+  const auto is_ending = [&](std::int64_t number) {
+    return logic_.same(result.ending, logic_.number(number));
+  };
   switch (ending.form) {
-    case guard::Call::Ending::Form::holds: return logic_.both(is_ending(kEndsNormally), result.value);
+    case guard::Call::Ending::Form::holds:
+      return logic_.both(is_ending(kEndsNormally), result.value);
     case guard::Call::Ending::Form::fails:
-      return logic_.either(is_ending(kMayNotEnd), logic_.both(is_ending(kEndsNormally), logic_.negated(result.value)));
+      return logic_.either(is_ending(kMayNotEnd),
+                           logic_.both(is_ending(kEndsNormally), logic_.negated(result.value)));
     case guard::Call::Ending::Form::error: break;
   }
-  return is_ending(ending_of({static_cast<semantics::OutcomeKind>(ending.kind), syntax::ExprId(ending.where)}));
+  return is_ending(
+      ending_of({static_cast<semantics::OutcomeKind>(ending.kind), syntax::ExprId(ending.where)}));
 }
 
 void Mirror::add(const guard::Call& call) {
@@ -186,7 +205,9 @@ void Mirror::add(const guard::Call& call) {
 void Mirror::add(const guard::Symbol& symbol) {
   Exprs& list = std::holds_alternative<guard::Formula>(symbol.value) ? bools_ : numbers_;
   switch (symbol.form) {
-    case guard::Symbol::Form::parameter: facts_.append(list, primitive_roots_[bools_.size() + numbers_.size()]); return;
+    case guard::Symbol::Form::parameter:
+      facts_.append(list, primitive_roots_[bools_.size() + numbers_.size()]);
+      return;
     case guard::Symbol::Form::read: facts_.append(list, read(symbol.place)); return;
     case guard::Symbol::Form::atom: break;
   }
@@ -205,10 +226,12 @@ void Mirror::add(const Fact& fact) {
   facts_.add(formula_of(fact));
   if (fact.form == Fact::Form::among) return;
   const Expr a = reference(fact.a), b = reference(fact.b);
-  if (is(b, logic_.null)) fact.form == Fact::Form::apart ? calls_.note_object(a) : calls_.note_null(a);
+  if (is(b, logic_.null))
+    fact.form == Fact::Form::apart ? calls_.note_object(a) : calls_.note_null(a);
   if (fact.form == Fact::Form::apart || is(b, logic_.null)) return;
   for (const auto& [one, other] : {std::pair(a, b), std::pair(b, a)})
-    if (calls_.subtree_at(one) == nullptr && calls_.subtree_at(other) != nullptr) facts_.note(spellings_, one, other);
+    if (calls_.subtree_at(one) == nullptr && calls_.subtree_at(other) != nullptr)
+      facts_.note(spellings_, one, other);
 }
 
 Expr Mirror::formula_of(const Fact& fact) {
@@ -247,10 +270,13 @@ void Mirror::translate(guard::NodeRef root) {
     if (n.is_number) return number_of(formulas_.number_node(n.index));
     const guard::FormulaNode node = formulas_.node(n.index);
     if (node.kind == guard::FormulaKind::symbol) return bools_[node.a];
-    if (node.kind == guard::FormulaKind::conjunction) return logic_.both(formula(node.left_child()), formula(node.right_child()));
-    if (!guard::compares(node.kind) || node.left.is_float()) throw Misfit{"meets a floating-point number"};
-    return node.kind == guard::FormulaKind::less ? logic_.less(number(node.left), number(node.right))
-                                                 : logic_.same(number(node.left), number(node.right));
+    if (node.kind == guard::FormulaKind::conjunction)
+      return logic_.both(formula(node.left_child()), formula(node.right_child()));
+    if (!guard::compares(node.kind) || node.left.is_float())
+      throw Misfit{"meets a floating-point number"};
+    return node.kind == guard::FormulaKind::less
+               ? logic_.less(number(node.left), number(node.right))
+               : logic_.same(number(node.left), number(node.right));
   };
   stack_.clear();
   guard::post_order(
@@ -261,12 +287,15 @@ void Mirror::translate(guard::NodeRef root) {
 Expr Mirror::number_of(const guard::NumberNode& node) {
   using enum guard::NumberKind;
   if (node.kind == symbol) return numbers_[node.symbol];
-  if (guard::is_float(node.type) || node.left.is_float()) throw Misfit{"meets a floating-point number"};
+  if (guard::is_float(node.type) || node.left.is_float())
+    throw Misfit{"meets a floating-point number"};
   const Expr a = number(node.left);
-  if (node.kind == if_then_else) return logic_.choose(formula(node.condition), a, number(node.right));
+  if (node.kind == if_then_else)
+    return logic_.choose(formula(node.condition), a, number(node.right));
   if (node.kind == convert) return narrowed(logic_, a, node.type);
   if (node.kind == absolute) return unfold::absolute(logic_, a, node.type);
-  const Expr b = number(node.right), result = applied(logic_, node.kind, node.type, {a, b}), exact = unwrapped(result);
+  const Expr b = number(node.right), result = applied(logic_, node.kind, node.type, {a, b}),
+             exact = unwrapped(result);
   const bool is_sum = node.kind == add || node.kind == subtract;
   if (is(exact, result) || (!is_sum && node.kind != multiply)) return result;
   // Sizes and heights are small, and Z3 is several times faster without the case of an overflow.
@@ -281,10 +310,13 @@ Expr Mirror::number_of(const guard::NumberNode& node) {
 std::optional<std::int64_t> Mirror::magnitude_of(const Expr& number) {
   constexpr std::int64_t kSmall = 1 << 24;
   if (std::int64_t value = 0; number.is_numeral_i64(value))
-    return value >= -kLargestInt && value <= kLargestInt ? std::optional(std::abs(value)) : std::nullopt;
+    return value >= -kLargestInt && value <= kLargestInt ? std::optional(std::abs(value))
+                                                         : std::nullopt;
   if (!magnitudes_.contains(number)) {
-    const Expr is_small = logic_.both(logic_.at_most(logic_.number(-kSmall), number), logic_.at_most(number, logic_.number(kSmall)));
-    facts_.note(magnitudes_, number, facts_.refutes(logic_.negated(is_small)) ? std::optional(kSmall) : std::nullopt);
+    const Expr is_small = logic_.both(logic_.at_most(logic_.number(-kSmall), number),
+                                      logic_.at_most(number, logic_.number(kSmall)));
+    facts_.note(magnitudes_, number,
+                facts_.refutes(logic_.negated(is_small)) ? std::optional(kSmall) : std::nullopt);
   }
   return magnitudes_.at(number);
 }

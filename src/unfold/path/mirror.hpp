@@ -14,7 +14,8 @@ namespace heapsum::unfold {
 class Mirror {
  public:
   /// States the invariants. The view is that of the oracle whose traces are followed.
-  Mirror(Logic& logic, Facts& facts, Calls& calls, Rechecks& rechecks, const guard::Terms& terms, guard::TraceView& view);
+  Mirror(Logic& logic, Facts& facts, Calls& calls, Rechecks& rechecks, const guard::Terms& terms,
+         guard::TraceView& view);
 
   /// Leaves the view at the trace too.
   void follow(const guard::Trace& trace);
@@ -32,9 +33,12 @@ class Mirror {
   /// States the call on the heap that the trace leaves.
   Rechecks::Result recheck(const guard::Call& call);
   /// Returns the condition that it ends as the entry says.
-  [[nodiscard]] Expr ends_as(const Rechecks::Result& result, const guard::Call::Ending& ending) const;
+  [[nodiscard]] Expr ends_as(const Rechecks::Result& result,
+                             const guard::Call::Ending& ending) const;
   /// The calls in the trace, with their arguments.
-  [[nodiscard]] const std::vector<std::pair<const guard::Call*, Exprs>>& rechecked() const { return rechecked_; }
+  [[nodiscard]] const std::vector<std::pair<const guard::Call*, Exprs>>& rechecked() const {
+    return rechecked_;
+  }
 
  private:
   void add(const guard::Term& term);

@@ -7,7 +7,9 @@
 namespace heapsum::unfold {
 
 Expr Rechecks::read(const ChangedHeap& heap, const Field& f, const Expr& holder) {
-  const auto is_of_input = [&](const Expr& e) { return logic_.field_of(e) != nullptr || is(e, logic_.self); };
+  const auto is_of_input = [&](const Expr& e) {
+    return logic_.field_of(e) != nullptr || is(e, logic_.self);
+  };
   const auto is_other_object = [&](const Expr& a, const Expr& b) {
     return heap.allocated.contains(a) && (is_of_input(b) || heap.allocated.contains(b));
   };
@@ -20,44 +22,61 @@ Expr Rechecks::read(const ChangedHeap& heap, const Field& f, const Expr& holder)
       break;
     }
     const Expr hits = logic_.same(holder, write.holder);
-    if (is_other_object(holder, write.holder) || is_other_object(write.holder, holder) || aliases_.is_known_false(hits)) continue;
+    if (is_other_object(holder, write.holder) || is_other_object(write.holder, holder) ||
+        aliases_.is_known_false(hits))
+      continue;
     // Each case of a reference would get its own calls, so a query is worth its price there.
-    if (!f.type.is_reference() || !aliases_.are_apart(holder, write.holder)) cases.push_back({hits, write.value});
+    if (!f.type.is_reference() || !aliases_.are_apart(holder, write.holder))
+      cases.push_back({hits, write.value});
   }
   if (!value) value = calls_.read(f, holder);
-  for (const Leaf& one : cases | std::views::reverse) value = logic_.choose(one.when, one.value, *value);
+  for (const Leaf& one : cases | std::views::reverse)
+    value = logic_.choose(one.when, one.value, *value);
   return *value;
 }
 
 Hooks Rechecks::hooks(const ChangedHeap& heap, const Recheck* caller, Endings& endings) {
   const Expr live = caller != nullptr ? caller->guard : logic_.yes;
   const std::size_t first = rechecks_.size();
-  const auto wait = [=, this, &heap, &endings](RecursionId id, const Exprs& arguments, const Expr& guard) {
-    auto call = std::find_if(rechecks_.begin() + static_cast<std::ptrdiff_t>(first), rechecks_.end(), [&](const Recheck& c) {
-      return c.recursion == id && std::ranges::equal(c.arguments, arguments, ByAddress());
-    });
+  const auto wait = [=, this, &heap, &endings](RecursionId id, const Exprs& arguments,
+                                               const Expr& guard) {
+    auto call = std::find_if(rechecks_.begin() + static_cast<std::ptrdiff_t>(first),
+                             rechecks_.end(), [&](const Recheck& c) {
+                               return c.recursion == id &&
+                                      std::ranges::equal(c.arguments, arguments, ByAddress());
+                             });
     if (call == rechecks_.end()) {
-      const Level::Call made{id, arguments, logic_.fresh(live.get_sort()), arbitrary_results(logic_, id)};
-      facts_.append(rechecks_, Recheck{made, &heap, caller, logic_.fresh(logic_.context().int_sort()), logic_.no});
+      const Level::Call made{id, arguments, logic_.fresh(live.get_sort()),
+                             arbitrary_results(logic_, id)};
+      facts_.append(rechecks_, Recheck{made, &heap, caller,
+                                       logic_.fresh(logic_.context().int_sort()), logic_.no});
       call = rechecks_.end() - 1;
     }
     facts_.add(logic_.implies(logic_.both(live, guard), call->guard));
-    endings.push_back({logic_.both(guard, logic_.negated(logic_.same(call->ending, logic_.number(kEndsNormally)))), call->ending});
+    endings.push_back({logic_.both(guard, logic_.negated(logic_.same(
+                                              call->ending, logic_.number(kEndsNormally)))),
+                       call->ending});
     return call->results;
   };
-  return {.read = [this, &heap](const Field& f, const Expr& holder) { return read(heap, f, holder); },
-          .call = wait,
-          .fail = [this, &endings](const Site& site, const Expr& guard) { endings.push_back({guard, logic_.number(ending_of(site))}); },
-          .is_object = [this](const Expr& e) { return calls_.is_object(e); }};
+  return {
+      .read = [this, &heap](const Field& f, const Expr& holder) { return read(heap, f, holder); },
+      .call = wait,
+      .fail =
+          [this, &endings](const Site& site, const Expr& guard) {
+            endings.push_back({guard, logic_.number(ending_of(site))});
+          },
+      .is_object = [this](const Expr& e) { return calls_.is_object(e); }};
 }
 
 Expr Rechecks::first_of(const Endings& endings) const {
   Expr ending = logic_.number(kEndsNormally);
-  for (const Leaf& one : endings | std::views::reverse) ending = logic_.choose(one.when, one.value, ending);
+  for (const Leaf& one : endings | std::views::reverse)
+    ending = logic_.choose(one.when, one.value, ending);
   return ending;
 }
 
-Rechecks::Result Rechecks::call(syntax::MethodId invariant, const Exprs& arguments, ChangedHeap heap) {
+Rechecks::Result Rechecks::call(syntax::MethodId invariant, const Exprs& arguments,
+                                ChangedHeap heap) {
   aliases_.tell_roots_apart();
   const std::size_t first = rechecks_.size();
   Endings endings;
@@ -77,7 +96,8 @@ bool Rechecks::is_on_path(const Recheck& call) const {
   const Expr& root = root_of(logic_, call);
   for (const Recheck* above = call.caller; above != nullptr; above = above->caller)
     if (is(root_of(logic_, *above), root)) return false;
-  return call.heap->allocated.contains(root) || (calls_.is_awake(root) && !described_.contains(root));
+  return call.heap->allocated.contains(root) ||
+         (calls_.is_awake(root) && !described_.contains(root));
 }
 
 /// Unfolds or matches the calls from `first` on, and those that they make.
@@ -109,26 +129,33 @@ void Rechecks::open(Recheck& call) {
   facts_.on_pop([&call] { call.is_unfolded = false; });
   if (!call.heap->allocated.contains(root_of(logic_, call))) calls_.wake(root_of(logic_, call));
   Endings endings;
-  const Exprs results = evaluated(logic_, hooks(*call.heap, &call, endings), call.recursion, call.arguments);
-  for (std::size_t i = 0; i < results.size(); ++i) facts_.add(logic_.implies(call.guard, logic_.same(call.results[i], results[i])));
+  const Exprs results =
+      evaluated(logic_, hooks(*call.heap, &call, endings), call.recursion, call.arguments);
+  for (std::size_t i = 0; i < results.size(); ++i)
+    facts_.add(logic_.implies(call.guard, logic_.same(call.results[i], results[i])));
   facts_.add(logic_.implies(call.guard, logic_.same(call.ending, first_of(endings))));
 }
 
 Expr Rechecks::is_outside(const Recheck& call, const Expr& reference) {
   if (kind_of(reference) == Z3_OP_ITE)
-    return logic_.choose(reference.arg(0), is_outside(call, reference.arg(1)), is_outside(call, reference.arg(2)));
-  if (is(reference, logic_.null) || call.heap->allocated.contains(reference) || logic_.boxed_in(reference) != nullptr) return logic_.yes;
+    return logic_.choose(reference.arg(0), is_outside(call, reference.arg(1)),
+                         is_outside(call, reference.arg(2)));
+  if (is(reference, logic_.null) || call.heap->allocated.contains(reference) ||
+      logic_.boxed_in(reference) != nullptr)
+    return logic_.yes;
   Footprints& footprints = frames_()->footprints();
   // The parents of a reference that is no root, such as a parameter, are followed as far as those of any root.
   const Subtree* own = calls_.subtree_at(reference);
   std::uint32_t steps = 0;
   for (const Call& input : calls_.all())
-    if (own == nullptr || is(root_of(logic_, input), reference)) steps = std::max(steps, input.level);
+    if (own == nullptr || is(root_of(logic_, input), reference))
+      steps = std::max(steps, input.level);
   Exprs reasons{logic_.same(reference, logic_.null)};
   for (const std::size_t i : calls_.subtree_at(root_of(logic_, call))->calls) {
     const Call& input = calls_.all()[i];
     if (std::ranges::includes(footprints.links(input.recursion), footprints.links(call.recursion)))
-      reasons.push_back(logic_.both(input.guard, footprints.excludes(input, reference, steps, calls_.reader())));
+      reasons.push_back(
+          logic_.both(input.guard, footprints.excludes(input, reference, steps, calls_.reader())));
   }
   return logic_.any(reasons);
 }
@@ -142,8 +169,9 @@ void Rechecks::describe_root(const Subtree& subtree) {
     const Call& call = calls_.all()[i];
     if (!footprints.has_ordered_keys(call.recursion)) continue;
     has_key = true;
-    facts_.add(logic_.implies(logic_.both(call.guard, is_valid(logic_, call.recursion, call.results)),
-                              footprints.bounds_of(call, subtree.root, calls_.reader())));
+    facts_.add(
+        logic_.implies(logic_.both(call.guard, is_valid(logic_, call.recursion, call.results)),
+                       footprints.bounds_of(call, subtree.root, calls_.reader())));
   }
   if (has_key || calls_.is_awake(subtree.root)) return;
   facts_.note(described_, subtree.root);
@@ -161,8 +189,10 @@ Expr Rechecks::matched(const Recheck& call) {
   Frames* frames = subtree != nullptr ? frames_() : nullptr;
   if (frames == nullptr) return logic_.no;
   describe_root(*subtree);
-  const Frames::Heaps heaps{calls_.reader(), [&](const Field& f, const Expr& holder) { return read(*call.heap, f, holder); },
-                            [&](const Expr& reference) { return is_outside(call, reference); }};
+  const Frames::Heaps heaps{
+      calls_.reader(),
+      [&](const Field& f, const Expr& holder) { return read(*call.heap, f, holder); },
+      [&](const Expr& reference) { return is_outside(call, reference); }};
   Exprs unchanged;
   ExprMap<Expr> outside;
   for (const auto& [field, holder, value] : call.heap->writes) {
@@ -173,15 +203,18 @@ Expr Rechecks::matched(const Recheck& call) {
       if (!outside.contains(holder)) outside.emplace(holder, is_outside(call, holder));
       is_harmless = outside.at(holder);
     }
-    unchanged.push_back(logic_.either(is_harmless, logic_.same(value, calls_.read(*field, holder))));
+    unchanged.push_back(
+        logic_.either(is_harmless, logic_.same(value, calls_.read(*field, holder))));
   }
   Exprs cases;
   for (const std::size_t i : subtree->calls) {
     const Call& old = calls_.all()[i];
     if (old.recursion != call.recursion) continue;
-    cases.push_back(logic_.all({old.guard, logic_.all(unchanged), frames->matches(old, call.arguments, heaps)}));
+    cases.push_back(logic_.all(
+        {old.guard, logic_.all(unchanged), frames->matches(old, call.arguments, heaps)}));
     Exprs same{logic_.same(call.ending, logic_.number(kEndsNormally))};
-    for (std::size_t r = 0; r < old.results.size(); ++r) same.push_back(logic_.same(call.results[r], old.results[r]));
+    for (std::size_t r = 0; r < old.results.size(); ++r)
+      same.push_back(logic_.same(call.results[r], old.results[r]));
     facts_.add(logic_.implies(cases.back(), logic_.all(same)));
   }
   return logic_.any(cases);

@@ -22,7 +22,8 @@ struct ChangedHeap {
 /// A number that says how a call ends.
 inline constexpr std::int64_t kEndsNormally = 0, kMayNotEnd = -1;
 inline std::int64_t ending_of(const Site& site) {
-  return 1 + static_cast<std::int64_t>(site.where.index() * semantics::kOutcomeKinds) + static_cast<std::int64_t>(site.kind);
+  return 1 + static_cast<std::int64_t>(site.where.index() * semantics::kOutcomeKinds) +
+         static_cast<std::int64_t>(site.kind);
 }
 
 struct Recheck : Level::Call {
@@ -36,8 +37,13 @@ struct Recheck : Level::Call {
 class Rechecks {
  public:
   /// Without frames, no call is matched.
-  Rechecks(Logic& logic, Facts& facts, Calls& calls, Aliases& aliases, std::function<Frames*()> frames)
-      : logic_(logic), facts_(facts), calls_(calls), aliases_(aliases), frames_(std::move(frames)) {}
+  Rechecks(Logic& logic, Facts& facts, Calls& calls, Aliases& aliases,
+           std::function<Frames*()> frames)
+      : logic_(logic),
+        facts_(facts),
+        calls_(calls),
+        aliases_(aliases),
+        frames_(std::move(frames)) {}
 
   struct Result {
     Expr value, ending;

@@ -23,7 +23,8 @@ struct Session {
         facts(logic, limits, costs),
         calls(logic, facts, ranges, limits.levels),
         aliases(logic, facts, calls),
-        rechecks(logic, facts, calls, aliases, [this, use] { return use == Use::paths ? &derived_frames() : nullptr; }),
+        rechecks(logic, facts, calls, aliases,
+                 [this, use] { return use == Use::paths ? &derived_frames() : nullptr; }),
         mirror(logic, facts, calls, rechecks, subjects.terms, view),
         existence(logic) {}
 
@@ -44,8 +45,10 @@ struct Session {
 
 /// These are about the trace that the mirror has followed.
 
-std::optional<semantics::InputHeap> completed_input(Session& session, std::optional<std::size_t> most);
-Answer takes_input(Session& session, const semantics::InputHeap& input, const std::pair<semantics::Value, semantics::Value>& results);
+std::optional<semantics::InputHeap> completed_input(Session& session,
+                                                    std::optional<std::size_t> most);
+Answer takes_input(Session& session, const semantics::InputHeap& input,
+                   const std::pair<semantics::Value, semantics::Value>& results);
 Folded folded_calls(Session& session, const Names& names);
 
 }  // namespace heapsum::unfold

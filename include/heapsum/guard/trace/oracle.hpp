@@ -49,7 +49,9 @@ class TraceOracle {
   /// True if it may find out late that a path has no input, and then refuses both sides of a decision.
   [[nodiscard]] virtual bool may_refute_late() const { return false; }
   /// Returns how a call of a folded method may end on the heap that the trace leaves. A single ending is implied by the trace.
-  virtual std::vector<Call::Ending> endings(const Trace& /*trace*/, const Call& /*call*/) { return {}; }
+  virtual std::vector<Call::Ending> endings(const Trace& /*trace*/, const Call& /*call*/) {
+    return {};
+  }
   /// Such a call may read these, so the trace must have them for each allocated object.
   [[nodiscard]] virtual std::span<const FieldName> fields_of_invariants() const { return {}; }
 
