@@ -20,16 +20,17 @@ table = re.findall(r'^RULE\((\w+),\s*"([^"]+)",\s*"([^"]+)",\s*"([^"]*)"\)', (ro
 complaints = []
 cards = {}
 joins = {}
+unfoldings = {}
 fires = set()
-for file in sorted((root / "semantics").rglob("*.cpp")):
+for file in sorted([*(root / "semantics").rglob("*.cpp"), *(root / "src/unfold").rglob("*.cpp")]):
     text = file.read_text()
     fires |= set(re.findall(r"RuleId::(\w+)", text))
-    for block in re.findall(r"(?:^//.*\n)+", text, re.M):
-        lines = [line[2:].rstrip() for line in block.splitlines()]
-        starts = [i for i, line in enumerate(lines) if re.match(r" (RULE|JOIN) ", line)]
+    for block in re.findall(r"(?:^ *//.*\n)+", text, re.M):
+        lines = [line.lstrip()[2:].rstrip() for line in block.splitlines()]
+        starts = [i for i, line in enumerate(lines) if re.match(r" (RULE|JOIN|UNFOLD) ", line)]
         for start, end in zip(starts, starts[1:] + [len(lines)]):
-            kind, rule, source = re.match(r" (RULE|JOIN) +(\S+) *(.*)", lines[start]).groups()
-            of_kind = cards if kind == "RULE" else joins
+            kind, rule, source = re.match(r" (RULE|JOIN|UNFOLD) +(\S+) *(.*)", lines[start]).groups()
+            of_kind = {"RULE": cards, "JOIN": joins, "UNFOLD": unfoldings}[kind]
             if rule in of_kind:
                 complaints.append(f"{file.relative_to(root)}: error: a second card for {rule}")
             of_kind[rule] = (file.relative_to(root), source, lines[start + 1:end])
@@ -62,7 +63,7 @@ known = {rule for _, rule, _, _ in table}
 complaints += [f"{cards[rule][0]}: error: {rule} is not in rules.def" for rule in cards if rule not in known]
 
 book = ["# The rule book", "",
-        "Every rule of the calculus, as its card beside the code says it. Made by `./dev docs` from `semantics/`; edit the",
+        "Every rule of the calculus, as its card beside the code says it. Made by `./dev docs` from the sources; edit the",
         "cards, not this file. Figures are the draft's; `semantics/notation.md` explains the symbols.", ""]
 for _, rule, _, _ in table:
     if rule in cards:
@@ -72,6 +73,12 @@ for _, rule, _, _ in table:
 for rule, (file, source, lines) in sorted(joins.items()):
     book += [f"## {rule}", "", f"{source.strip('[]')} · [`{file}`](../{file}) · "
              "[laws](../proofs-tests/laws/join_test.cpp)", "", "```text", *(line[1:] for line in lines), "```", ""]
+CASES = "proofs-tests/cli/unfolding/unfold_rules_test.cpp"
+for rule, (file, source, lines) in sorted(unfoldings.items()):
+    if f"TEST({rule.title().replace('/', '')}," not in (root / CASES).read_text():
+        complaints.append(f"{file}: error: {rule} has no cases in {CASES}")
+    book += [f"## {rule}", "", f"{source} · [`{file}`](../{file}) · [cases](../{CASES})", "",
+             "```text", *(line[1:] for line in lines), "```", ""]
 text = "\n".join(book)
 target = root / "semantics/rule-book.md"
 if "--write" in sys.argv:

@@ -397,6 +397,8 @@ class CheckText {
       if (m.states) states(*m.states, reasons);
       if (m.induction) induction(*m.induction, m.verdict);
       if (m.proof && m.verdict == Verdict::inconclusive) not_proved(*m.proof);
+      if (m.verdict == Verdict::within_bounds && m.options.invariant == "unfold")
+        item('+', covered_by_unfolding(m));
       if (m.lists_unreached()) unreached(m.unreached);
     }
   }
@@ -436,6 +438,17 @@ class CheckText {
   void unreached(const std::vector<UnreachedLines>& files) {
     for (const UnreachedLines& in : files)
       item('?', fmt::format("no explored path reached {}:{}", in.file, fmt::join(in.lines, ", ")));
+  }
+
+  /// In a balanced tree a short descent also limits the height, so this never says "any size".
+  static std::string covered_by_unfolding(const MethodCheck& m) {
+    std::string text = "covered: every valid input";
+    if (m.options.k) text += " of up to " + counted(*m.options.k, "level");
+    if (m.options.max_array_length) text += " within the bound on arrays";
+    if (m.cut > 0 && m.options.unwind)
+      text += fmt::format(" on which {} needs at most {} iterations or nested calls",
+                          m.entry.substr(m.entry.rfind('.', m.entry.find('(')) + 1), *m.options.unwind);
+    return text;
   }
 
   /// "for any number of iterations, by induction on 1 loop"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Model-based projection [bjorner2015] of a formula about one level of a subtree onto what lies outside that subtree.
+// Model-based projection of a formula about one level of a subtree onto what lies outside that subtree.
 //
 // *Inner* terms are the links of the root, all that is read through them, and the constants that the caller names. The result
 // has no inner term, and holds in the model. It implies that the root's links can be set, to null, to outer objects or to new
