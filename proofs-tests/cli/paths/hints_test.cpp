@@ -22,20 +22,7 @@ std::string hinted(const ToolRun& run) {
                                                                                       : "";
 }
 
-/// A recursion over a tree of subclasses, whose leaves are numbers.
-std::string expressions(const std::string& operation) {
-  return fmt::format(R"(
-      (((abstract class Expr () ((abstract int eval)))
-        (class Zero extends Expr () ((int eval 0)))
-        (class Num extends Expr ([int value]) ((int eval (this $ value))))
-        (class Neg extends Expr ([Expr of]) ((int eval (0 - ((this $ of) @ eval)))))
-        (class Min extends Expr ([Expr a] [Expr b]) ((int eval (((this $ a) @ eval) - ((this $ b) @ eval)))))
-        (class Two extends Expr ([Expr left] [Expr right])
-          ((int eval (((this $ left) @ eval) {} ((this $ right) @ eval)))))
-        (class Sheet ([Expr formula]) ((int value ((this $ formula) @ eval)))))
-       (Sheet value)))",
-                     operation);
-}
+const std::string kExpressions = "proofs-tests/bench/expressions.javalite";
 
 TEST(Hints, AnyDepthEndsARunThatTheAliasesAtTheBoundHaveStopped) {
   const std::string program = "proofs-tests/bench/textbook/union-halving.javalite";
@@ -48,16 +35,15 @@ TEST(Hints, AnyDepthEndsARunThatTheAliasesAtTheBoundHaveStopped) {
 }
 
 TEST(Hints, LazierSharpEndsARecursionOverSubclasses) {
-  const ScratchFile program(expressions("+"));
   constexpr std::uint64_t kWork = 6'000'000;
-  const ToolRun slow = limited(program.name(), "", kWork);
+  const ToolRun slow = limited(kExpressions, "", kWork);
   EXPECT_TRUE(says(slow, "INCOMPLETE"));
   ASSERT_EQ(hinted(slow), "--mode lazier# ");
-  EXPECT_FALSE(says(limited(program.name(), hinted(slow), kWork), "INCOMPLETE"));
+  EXPECT_FALSE(says(limited(kExpressions, hinted(slow), kWork), "INCOMPLETE"));
 }
 
 TEST(Hints, NoneIsGivenWhereTheWorkWentIntoDivisions) {
-  const ScratchFile program(expressions("/"));
+  const ScratchFile program(shell("tr + / < " + kExpressions).out);
   const ToolRun slow = limited(program.name(), "", 300'000);
   EXPECT_TRUE(says(slow, "INCOMPLETE"));
   EXPECT_EQ(slow.err, "");

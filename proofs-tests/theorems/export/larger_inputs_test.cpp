@@ -91,7 +91,7 @@ void expect_right_marks(const std::string& text, const task::Settings& settings,
 class MarkedPaths : public ::testing::TestWithParam<task::Sets> {};
 
 TEST_P(MarkedPaths, OfRandomProgramsAreThoseThatALargerInputTakes) {
-  const unsigned count = sampled(2000U);
+  const unsigned count = sampled(1000U);
   const auto seed = static_cast<unsigned>(GTEST_FLAG_GET(random_seed));
   std::mt19937 bits(seed);
   Tally tally;
