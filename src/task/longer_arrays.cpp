@@ -89,6 +89,7 @@ std::vector<LongerArrays::InputArray> LongerArrays::traced_arrays(guard::Trace t
       array->second.lengths.push_back(std::get<NumberTerm>(read->value));
   }
   std::vector<InputArray> all;
+  all.reserve(by_term.size());
   for (auto& [t, array] : by_term) all.push_back(std::move(array));
   return all;
 }

@@ -109,7 +109,8 @@ TEST_P(MarkedPaths, OfRandomProgramsAreThoseThatALargerInputTakes) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Sets, MarkedPaths,
-                         ::testing::Values(task::Sets::deferred, task::Sets::listed));
+                         ::testing::Values(task::Sets::deferred, task::Sets::listed),
+                         sampled_runs::name_of_sets);
 
 }  // namespace
 }  // namespace heapsum::testing::larger_inputs_test

@@ -5,7 +5,7 @@
 
 #include <span>
 
-#include <z3++.h>
+#include <heapsum/solver/z3_context.hpp>
 
 #include "term_table.hpp"
 
