@@ -192,7 +192,8 @@ std::string hint_at_aliases(const Task& task, const report::Tail& tail, const Ru
 std::string advice_on_speed(const Task& task, const report::Tail& tail) {
   constexpr double kSlow = 300'000;
   const RunCost cost = cost_of(tail);
-  const bool is_limited = !tail.complete() && tail.stop != explore::Stop::interrupted;
+  const bool is_limited = !tail.complete() && tail.stop != explore::Stop::interrupted &&
+                          tail.stop != explore::Stop::out_of_memory;
   // No option makes arithmetic easier.
   if (task.input || (!is_limited && (!tail.complete() || cost.total() < kSlow)) ||
       2 * cost.numbers > cost.total())
