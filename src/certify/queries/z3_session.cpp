@@ -61,6 +61,7 @@ void Z3Session::define(Term t) {
       n.kind == Kind::literal || n.kind == Kind::cases)
     return;
   std::vector<z3::expr> operands;
+  operands.reserve(n.operands.size());
   for (const Term operand : n.operands) operands.push_back(translated_.at(operand));
   solver_.add(linear_meaning(words().terms, t, translated_.at(t), operands));
 }
