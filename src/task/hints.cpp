@@ -189,7 +189,8 @@ std::string hint_at_aliases(const Task& task, const report::Tail& tail, const Ru
 }
 
 bool is_stopped_by_limit(const report::Tail& tail) {
-  return !tail.complete() && tail.stop != explore::Stop::interrupted;
+  return !tail.complete() && tail.stop != explore::Stop::interrupted &&
+         tail.stop != explore::Stop::out_of_memory;
 }
 
 /// Its bounds mean something else, so no trial can compare it. The hint says what it does, and promises no speed.
@@ -206,8 +207,8 @@ std::string hint_at_unfolding(const Task& task, const report::Tail& tail) {
   drop(!given.limits.scope.empty(), "--scope");
   return fmt::format(
       "heapsum: hint: --invariant unfold{} evaluates this invariant only where the method goes, "
-      "and has one path for each flow of the "
-      "method; --k then counts the levels of the invariant's recursion\n",
+      "and has one path for each flow of the method; --k then counts the levels of the "
+      "invariant's recursion\n",
       without);
 }
 

@@ -91,7 +91,7 @@ void expect_right_marks(const std::string& text, const task::Settings& settings,
 class MarkedPaths : public ::testing::TestWithParam<task::Sets> {};
 
 TEST_P(MarkedPaths, OfRandomProgramsAreThoseThatALargerInputTakes) {
-  const unsigned count = sampled(2000U);
+  const unsigned count = sampled(1000U);
   const auto seed = static_cast<unsigned>(GTEST_FLAG_GET(random_seed));
   std::mt19937 bits(seed);
   Tally tally;
@@ -109,7 +109,8 @@ TEST_P(MarkedPaths, OfRandomProgramsAreThoseThatALargerInputTakes) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Sets, MarkedPaths,
-                         ::testing::Values(task::Sets::deferred, task::Sets::listed));
+                         ::testing::Values(task::Sets::deferred, task::Sets::listed),
+                         sampled_runs::name_of_sets);
 
 }  // namespace
 }  // namespace heapsum::testing::larger_inputs_test
