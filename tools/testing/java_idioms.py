@@ -40,8 +40,9 @@ class Idioms:
             f'public String toString() {{ return key + "->" + {self.random.choice(["next.key", "(next != null)"])}; }}',
             f"public boolean equals(Object o) {{ return o instanceof Node{n} other && other.key == key; }}",
             "public int hashCode() { return key; }"])
-        uses = self.random.choice([[], [], [], [f'public String show{n}() {{ return "" + top{n}; }}'],
-                                   [f"public Object peek{n}() {{ return top{n}; }}"]])
+        exits: list[list[str]] = [[], [], [], [f'public String show{n}() {{ return "" + top{n}; }}'],
+                                  [f"public Object peek{n}() {{ return top{n}; }}"]]
+        uses = self.random.choice(exits)
         return [f"private static final class Node{n} {{ int key; Node{n} next; {' '.join(overrides)} }}",
                 f"private Node{n} top{n};", f"public int key{n}() {{ return top{n} == null ? 0 : top{n}.key; }}",
                 f"public void push{n}(int key) {{ Node{n} x = new Node{n}(); x.key = key; x.next = top{n}; top{n} = x; }}", *uses]
@@ -93,7 +94,8 @@ def everyday_class(seed: int) -> dict[str, str]:
     files = {}
     if choices.random() < 0.2:
         name, add = choices.choice(list(JDK_NAMES.items()))
-        files[f"{name}.java"] = (f"public class {name}<T> {{\n  private final Object[] items = new Object[{choices.randint(1, 4)}];\n"
+        files[f"{name}.java"] = (f"public class {name}<T> {{\n"
+                                 f"  private final Object[] items = new Object[{choices.randint(1, 4)}];\n"
                                  f"  private int size;\n  public void {add}(T v) {{ items[size++] = v; }}\n"
                                  "  public int size() { return size; }\n}\n")
         adds = " ".join(f"all.{add}({value});" for value in range(choices.randint(1, 4)))

@@ -54,13 +54,15 @@ TEST(Project, AFolderOfSourcesIsCheckedWithPathsFromItsRoot) {
   folder.write("my src/.old/shop/Price.java", "not Java");
   const ToolRun run = folder.run("heapsum check 'my src' --timeout 0 --progress always");
   EXPECT_TRUE(ends(run, 10, "shop/Price.java:3: error: division by zero"));
-  EXPECT_TRUE(says(run, "found: shop/cart/Util.java:3: division by zero in Util.part")) << run.err;
-  EXPECT_EQ(defects(folder, "'my src'"), all_below(""));
-  EXPECT_EQ(defects(folder, "'my src' --include cart.Util.other"), Places{"shop/Util.java:3"});
+  EXPECT_TRUE(says(run, "found: my src/shop/cart/Util.java:3: division by zero in Util.part"))
+      << run.err;
+  EXPECT_EQ(defects(folder, "'my src'"), all_below("my src/"));
+  EXPECT_EQ(defects(folder, "'my src' --include cart.Util.other"),
+            Places{"my src/shop/Util.java:3"});
   EXPECT_EQ(defects(folder, "'my src' --exclude shop/cart/ --exclude 'P*.each'"),
-            Places{"shop/Util.java:3"});
-  EXPECT_EQ(defects(folder, "'my src' --entry Price.each"), Places{"shop/Price.java:3"});
-  EXPECT_EQ(defects(folder, "'my src' --class shop.Price"), Places{"shop/Price.java:3"});
+            Places{"my src/shop/Util.java:3"});
+  EXPECT_EQ(defects(folder, "'my src' --entry Price.each"), Places{"my src/shop/Price.java:3"});
+  EXPECT_EQ(defects(folder, "'my src' --class shop.Price"), Places{"my src/shop/Price.java:3"});
   EXPECT_TRUE(ends(folder.run("heapsum check 'my src' --include sho"), 2, "leave no method"));
   EXPECT_TRUE(ends(folder.run("heapsum check 'my src' --entry each"), 2, "--entry C.each"));
   const std::string line = "heapsum check 'my src' --replay off --max-work 1000000 -v -j ";
@@ -101,7 +103,7 @@ TEST(Project, CompiledClassesAreFoundInFoldersJarsPackagesAndBuilds) {
                  "mkdir -p maven/app/target gradle/build/classes/java && "
                  "cp -r classes maven/app/target && cp -r classes gradle/build/classes/java/main"),
       0, ""));
-  EXPECT_EQ(defects(folder, "maven"), all_below("app/src/main/java/"));
+  EXPECT_EQ(defects(folder, "maven"), all_below("maven/app/src/main/java/"));
   EXPECT_EQ(defects(folder, "maven/app/target/classes"), all_below("maven/app/src/main/java/"));
   for (const char* target : {"gradle", "classes", "classes/shop", "shop.jar", "tool",
                              "shop -cp shop.jar", "shop -cp classes", "shop -cp './*'"})
