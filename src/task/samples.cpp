@@ -4,9 +4,11 @@
 #include <algorithm>
 #include <set>
 
+#include <heapsum/explore/concrete.hpp>
 #include <heapsum/explore/witness.hpp>
 #include <heapsum/java/resolve.hpp>
 #include <heapsum/semantics/unbound.hpp>
+#include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/task/desk.hpp>
 
 #include "variation.hpp"
@@ -43,6 +45,8 @@ class Sampler {
       : task_(briefly(task)),
         wish_(wish),
         desk_(task_),
+        invariants_(task.unfolded ? std::optional(syntax::assumptions_alone(task.program()))
+                                  : std::nullopt),
         most_(wish.claim == Claim::open ? kSamplesOfOpen : kSamplesOfProof) {}
 
   std::vector<Sample> all() && {
@@ -98,9 +102,19 @@ class Sampler {
            (c.outcome().kind != OutcomeKind::cut || c.outcome().bound == semantics::Bound::inputs);
   }
 
+  /// Under an unfolding, an error in the invariant makes the input invalid, and is no failure.
+  [[nodiscard]] bool is_valid(const InputHeap& input) const {
+    bool returns = false;
+    explore::run_concretely(*invariants_, input, kStepsOfSamples / most_, [&](const Config& end) {
+      returns = end.outcome().kind == OutcomeKind::returned;
+    });
+    return returns;
+  }
+
   void add(InputHeap input, Source source) {
     if (steps_ > kStepsOfSamples || std::ranges::count(tried_, input) > 0) return;
     tried_.push_back(input);
+    if (invariants_ && !is_valid(input)) return;
     const auto end = outcome_of(task_.program(), input, source);
     const auto other =
         end && wish_.other != nullptr ? outcome_of(*wish_.other, input, source) : end;
@@ -175,6 +189,7 @@ class Sampler {
   const Task task_;
   const SampleWish& wish_;
   Desk desk_;
+  std::optional<syntax::Program> invariants_;  // alone, if the task unfolds them
   std::size_t most_;
   Arrays admitted_{};  // the long ones that a path within the bounds allocates
   std::uint64_t steps_ = 0;

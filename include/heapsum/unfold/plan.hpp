@@ -52,6 +52,8 @@ struct Plan {
   std::vector<Recursion> recursions{};
   /// The fields along which the recursions descend, each as its declaring class and slot.
   std::set<std::pair<syntax::ClassId, syntax::FieldSlot>> links{};
+  /// The classes of the boxes that the invariants allocate.
+  std::set<syntax::ClassId> boxed{};
   /// All fields that the invariants read.
   std::vector<guard::FieldName> fields{};
   /// The methods that the entry assumes, with those that override them.

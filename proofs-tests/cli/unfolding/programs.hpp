@@ -25,11 +25,13 @@ inline std::string tree_with(const std::string& methods) {
        ((n = null) or (and (low < (n $ key)) ((n $ key) < high)
          (this @ ordered (n $ left) low (n $ key)) (this @ ordered (n $ right) (n $ key) high))))
      (bool is-ordered (this @ ordered (this $ root) -4294967296L 4294967296L))
-     )" + methods + ")))\n (Tree test))";
+     )" + methods +
+         ")))\n (Tree test))";
 }
 
 inline const std::string kOrdered = "(bool valid (this @ is-ordered))";
-inline const std::string kCounted = R"((int nodes [Node n] (if (n = null) 0 else (((this @ nodes (n $ left)) + (this @ nodes (n $ right))) + 1)))
+inline const std::string kCounted =
+    R"((int nodes [Node n] (if (n = null) 0 else (((this @ nodes (n $ left)) + (this @ nodes (n $ right))) + 1)))
      (bool valid ((this @ is-ordered) and ((this @ nodes (this $ root)) = (this $ count)))))";
 inline const std::string kLinked = R"((bool linked [Node n] [Node up]
        ((n = null) or (and ((n $ up) = up) (((n $ left) = null) or ((n $ left) != (n $ right)))
@@ -50,7 +52,8 @@ inline nlohmann::json run_of(const std::string& methods, const Words& options) {
 /// `check --keeps` on `tree_with(methods)`.
 inline ToolRun keeps_of(const std::string& methods, Words options) {
   const ScratchFile file(tree_with(methods));
-  options.insert(options.begin(), {"check", file.name(), "--entry", "test", "--keeps", "--accept", "k,unwind", "--induction", "off"});
+  options.insert(options.begin(), {"check", file.name(), "--entry", "test", "--keeps", "--accept",
+                                   "k,unwind", "--induction", "off"});
   return heapsum(unfolded(options));
 }
 

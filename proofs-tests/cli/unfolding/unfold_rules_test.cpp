@@ -10,11 +10,14 @@ namespace {
 using namespace unfolding;
 using nlohmann::json;
 
-int count_of(const json& report, const char* what) { return report["stats"]["unfolding"][what].get<int>(); }
+int count_of(const json& report, const char* what) {
+  return report["stats"]["unfolding"][what].get<int>();
+}
 
 Words results_of(const json& report) {
   Words all;
-  for (const json& path : report["paths"]) all.push_back(path.value("value", path["outcome"].get<std::string>()));
+  for (const json& path : report["paths"])
+    all.push_back(path.value("value", path["outcome"].get<std::string>()));
   return all;
 }
 
@@ -23,19 +26,25 @@ const Words kOnlyFalse{"false"}, kBoth{"true", "false"};
 TEST(UnfoldWait, ASubtreeThatTheMethodLeavesAloneIsOneFoldedCall) {
   const json report = run_of(kOrdered + "(bool test true)", {"--k", "9"});
   ASSERT_EQ(report["paths"].size(), 1U);
-  EXPECT_EQ(report["paths"][0]["folded"], json::parse(R"([{"method": "ordered", "arguments": ["this.root", "-4294967296", "4294967296"],
+  EXPECT_EQ(
+      report["paths"][0]["folded"],
+      json::parse(R"([{"method": "ordered", "arguments": ["this.root", "-4294967296", "4294967296"],
     "guard": "true", "result": "true", "levels": 9, "heap": "input"}])"));
   EXPECT_EQ(count_of(report, "unfolded_calls"), 0);
 }
 
 TEST(UnfoldWait, NoCallIsMadeBeyondTheLevels) {
-  const std::string deep = kOrdered + "(bool test (if (((this $ root) != null) and (((this $ root) $ left) != null)) true else false))";
+  const std::string deep = kOrdered +
+                           "(bool test (if (((this $ root) != null) and (((this $ root) $ left) != "
+                           "null)) true else false))";
   EXPECT_EQ(results_of(run_of(deep, {"--k", "1"})), (Words{"false", "false"}));
   EXPECT_EQ(results_of(run_of(deep, {"--k", "2"})).size(), 3U);
 }
 
 TEST(UnfoldWake, AReadUnfoldsTheCallsOfItsObjectAndNoOthers) {
-  const json report = run_of(kCounted + "(int test (if ((this $ root) = null) 0 else ((this $ root) $ key)))", {"--k", "9"});
+  const json report =
+      run_of(kCounted + "(int test (if ((this $ root) = null) 0 else ((this $ root) $ key)))",
+             {"--k", "9"});
   EXPECT_FALSE(report["paths"][0].contains("folded"));
   EXPECT_EQ(report["paths"][1]["folded"].size(), 4U);  // two passes on two children
 }
@@ -56,7 +65,8 @@ TEST(UnfoldUnfold, TheEquationIsAboutTheInputAndNotAboutTheChangedHeap) {
 }
 
 TEST(UnfoldUnfold, AnErrorMakesTheInputInvalidAlsoUnderANegation) {
-  const std::string methods = R"((bool bad [Node n] ((n != null) and ((((n $ item) $ weight) < 0) or (this @ bad (n $ left)))))
+  const std::string methods =
+      R"((bool bad [Node n] ((n != null) and ((((n $ item) $ weight) < 0) or (this @ bad (n $ left)))))
     (bool valid (not (this @ bad (this $ root))))
     (bool test (if ((this $ root) = null) false else (((this $ root) $ item) = null))))";
   EXPECT_EQ(results_of(run_of(methods, {"--k", "3"})), (Words{"false", "false"}));
@@ -78,7 +88,8 @@ TEST(UnfoldIdentify, AFieldThatTheInvariantDoesNotCompareMayBeAnything) {
 
 TEST(UnfoldPrune, TheRangeOfAResultIsExactlyThatOfItsLevels) {
   const auto above = [](const std::string& most) {
-    return run_of(kCounted + "(bool test (if ((this $ count) > " + most + ") true else false))", {"--k", "3"});
+    return run_of(kCounted + "(bool test (if ((this $ count) > " + most + ") true else false))",
+                  {"--k", "3"});
   };
   EXPECT_EQ(results_of(above("6")), kBoth);
   EXPECT_EQ(results_of(above("7")), kOnlyFalse);
@@ -86,7 +97,8 @@ TEST(UnfoldPrune, TheRangeOfAResultIsExactlyThatOfItsLevels) {
 }
 
 TEST(UnfoldPrune, ASumThatOverflowsKeepsItsNegativeValues) {
-  const std::string methods = R"((int total [Node n] (if (n = null) 0 else ((this @ total (n $ left)) + 1073741824)))
+  const std::string methods =
+      R"((int total [Node n] (if (n = null) 0 else ((this @ total (n $ left)) + 1073741824)))
     (bool valid ((this @ total (this $ root)) = (this $ count)))
     (bool test (if ((this $ count) < 0) true else false)))";
   EXPECT_EQ(results_of(run_of(methods, {"--k", "1"})), kOnlyFalse);
@@ -101,7 +113,8 @@ TEST(UnfoldConfirm, LemmasFromAFewCompletionsConfirmAllOtherPaths) {
 
 /// The first path teaches that a subtree of three nodes exists. That lemma must not apply where the keys have no room.
 TEST(UnfoldConfirm, ALemmaKeepsTheRoomThatItsKeysNeed) {
-  const std::string methods = R"((int nodes [Node n] (if (n = null) 0 else (((this @ nodes (n $ left)) + (this @ nodes (n $ right))) + 1)))
+  const std::string methods =
+      R"((int nodes [Node n] (if (n = null) 0 else (((this @ nodes (n $ left)) + (this @ nodes (n $ right))) + 1)))
     (bool valid ((this @ ordered (this $ root) 0L ((long (this $ count)) + 1L)) and ((this @ nodes (this $ root)) = 3)))
     (int test (if ((this $ count) > 9) 10 else (if ((this $ count) > 2) 3 else 2))))";
   const json report = run_of(methods, {"--k", "2"});
@@ -110,17 +123,21 @@ TEST(UnfoldConfirm, ALemmaKeepsTheRoomThatItsKeysNeed) {
 }
 
 TEST(UnfoldConfirm, ALemmaDoesNotApplyToARootWhoseLinksAParameterHasRead) {
-  const std::string methods = R"((int nodes [Node n] (if (n = null) 0 else ((this @ nodes (n $ left)) + 1)))
+  const std::string methods =
+      R"((int nodes [Node n] (if (n = null) 0 else ((this @ nodes (n $ left)) + 1)))
     (bool valid ((this @ nodes (this $ root)) = 2))
     (int test [Node p] (if (p = null) 0 else (if ((p $ left) != null) 1 else (begin (p $ up := p) (var Node r := (this $ mark) in (if (r = p) 2 else 3)))))))";
-  const std::string marked = R"((int nodes [Node n] (if (n = null) 0 else ((this @ nodes (n $ left)) + 1)))
-    (bool valid (((this $ mark) = (this $ root)) and ((this @ nodes (this $ root)) = 2))))" + methods.substr(methods.find("(int test"));
+  const std::string marked =
+      R"((int nodes [Node n] (if (n = null) 0 else ((this @ nodes (n $ left)) + 1)))
+    (bool valid (((this $ mark) = (this $ root)) and ((this @ nodes (this $ root)) = 2))))" +
+      methods.substr(methods.find("(int test"));
   EXPECT_EQ(results_of(run_of(methods, {"--k", "2"})), (Words{"0", "1", "2", "3"}));
   EXPECT_EQ(results_of(run_of(marked, {"--k", "2"})), (Words{"0", "1", "3"}));
 }
 
 TEST(UnfoldComplete, AFieldThatPointsIntoAFoldedSubtreeGetsWhatTheInvariantSaysThere) {
-  const std::string methods = R"((bool ends [Node n] (if ((n $ left) = null) (n = (this $ mark)) else (this @ ends (n $ left))))
+  const std::string methods =
+      R"((bool ends [Node n] (if ((n $ left) = null) (n = (this $ mark)) else (this @ ends (n $ left))))
     (bool valid (this @ ends (this $ root)))
     (bool test (((this $ mark) $ left) != null)))";
   const json report = run_of(methods, {"--k", "4"});
@@ -129,7 +146,8 @@ TEST(UnfoldComplete, AFieldThatPointsIntoAFoldedSubtreeGetsWhatTheInvariantSaysT
 }
 
 TEST(UnfoldComplete, APathWithoutAnEndOfItsSearchIsUncertain) {
-  const std::string methods = R"((bool ends [Node n] (if ((n $ left) = null) (n = (this $ mark)) else (this @ ends (n $ left))))
+  const std::string methods =
+      R"((bool ends [Node n] (if ((n $ left) = null) (n = (this $ mark)) else (this @ ends (n $ left))))
     (bool valid (this @ ends (this $ root)))
     (bool test ((this $ mark) = null)))";
   const json report = run_of(methods, {"--k", "none"});
@@ -140,7 +158,8 @@ TEST(UnfoldComplete, APathWithoutAnEndOfItsSearchIsUncertain) {
 
 /// Runs `body` on the root r and its left child l, if they exist.
 std::string on_two(const std::string& body) {
-  return "(bool test [Node p] (var Node r := (this $ root) in (if ((r = null) or ((r $ left) = null)) false else (var Node l := (r $ left) in (begin " +
+  return "(bool test [Node p] (var Node r := (this $ root) in (if ((r = null) or ((r $ left) = "
+         "null)) false else (var Node l := (r $ left) in (begin " +
          body + " true)))))";
 }
 
@@ -154,26 +173,40 @@ TEST(UnfoldRecheck, ARotationKeepsTheOrderOfTwentyLevels) {
 }
 
 TEST(UnfoldRecheck, AnErrorOnTheChangedHeapIsAFailureAtItsOwnLocation) {
-  const ToolRun run = keeps_of(R"((bool weighed [Node n] ((n = null) or ((((n $ item) $ weight) >= 0) and (this @ weighed (n $ left)))))
-    (bool valid (this @ weighed (this $ root))))" + on_two("(l $ item := null)"), {"--k", "3"});
+  const ToolRun run = keeps_of(
+      R"((bool weighed [Node n] ((n = null) or ((((n $ item) $ weight) >= 0) and (this @ weighed (n $ left)))))
+    (bool valid (this @ weighed (this $ root))))" +
+          on_two("(l $ item := null)"),
+      {"--k", "3"});
   EXPECT_EQ(run.exit_code, 10);
   EXPECT_TRUE(says(run, "null dereference: ((n $ item) $ weight)")) << run.out;
 }
 
 TEST(UnfoldReopen, AWrongRotationBreaksTheOrder) {
-  const ToolRun run = keeps_of(kOrdered + on_two("(r $ left := (l $ left)) (l $ right := r) (this $ root := l)"), kDeep);
+  const ToolRun run = keeps_of(
+      kOrdered + on_two("(r $ left := (l $ left)) (l $ right := r) (this $ root := l)"), kDeep);
   EXPECT_EQ(run.exit_code, 10);
   EXPECT_TRUE(says(run, "invariant failure")) << run.out;
 }
 
 TEST(UnfoldReopen, ACallThatNeverEndsIsNoPass) {
-  const ToolRun run = keeps_of(R"((bool walk [Node n] ((n = null) or (var bool rest := (this @ walk (n $ left)) in true)))
-    (bool valid (this @ walk (this $ root))))" + on_two("(l $ left := r)"), {"--k", "3"});
+  const ToolRun run = keeps_of(
+      R"((bool walk [Node n] ((n = null) or (var bool rest := (this @ walk (n $ left)) in true)))
+    (bool valid (this @ walk (this $ root))))" +
+          on_two("(l $ left := r)"),
+      {"--k", "3"});
   EXPECT_EQ(run.exit_code, 5) << run.out;
 }
 
 TEST(UnfoldSeparate, AWriteThroughAParameterMayLieInsideAnOrderedSubtree) {
-  EXPECT_EQ(keeps_of(kOrdered + on_two("(if ((p != null) and ((p != r) and (p != l))) (p $ key := (r $ key)) else 0)"), {"--k", "3"}).exit_code, 10);
+  EXPECT_EQ(
+      keeps_of(
+          kOrdered +
+              on_two(
+                  "(if ((p != null) and ((p != r) and (p != l))) (p $ key := (r $ key)) else 0)"),
+          {"--k", "3"})
+          .exit_code,
+      10);
 }
 
 TEST(UnfoldSeparate, AKeyEqualToABoundMayLieInsideIfTheOrderIsWeak) {
@@ -181,24 +214,33 @@ TEST(UnfoldSeparate, AKeyEqualToABoundMayLieInsideIfTheOrderIsWeak) {
       ((n = null) or (and (low <= (n $ key)) ((n $ key) <= high) ((n $ size) = 0)
         (this @ weak (n $ left) low (n $ key)) (this @ weak (n $ right) (n $ key) high))))
     (bool valid (this @ weak (this $ root) 0 9)))";
-  const std::string write = "(if (and (p != null) (p != r) (p != l) (p != (l $ left)) (p != (l $ right)) ((r $ right) = null) ((p $ key) = (r $ key))) (p $ size := 1) else 0)";
+  const std::string write =
+      "(if (and (p != null) (p != r) (p != l) (p != (l $ left)) (p != (l $ right)) ((r $ right) = "
+      "null) ((p $ key) = (r $ key))) (p $ size := 1) else 0)";
   EXPECT_EQ(keeps_of(weak + on_two(write), {"--k", "4"}).exit_code, 10);
 }
 
 TEST(UnfoldSeparate, ParentsTellSubtreesApartWithoutKeys) {
-  EXPECT_EQ(keeps_of(kLinked + on_two("(r $ left := (r $ right)) (r $ right := l)"), kDeep).exit_code, 0);
+  EXPECT_EQ(
+      keeps_of(kLinked + on_two("(r $ left := (r $ right)) (r $ right := l)"), kDeep).exit_code, 0);
 }
 
 TEST(UnfoldSeparate, AFieldThatIsNoParentTellsNothingApart) {
-  const std::string unlinked = R"((bool plain [Node n] ((n = null) or (and ((n $ up) = null) ((n $ size) = 0) (this @ plain (n $ left)))))
+  const std::string unlinked =
+      R"((bool plain [Node n] ((n = null) or (and ((n $ up) = null) ((n $ size) = 0) (this @ plain (n $ left)))))
     (bool valid (this @ plain (this $ root))))";
-  const std::string write = "(if (and (p != null) (p != r) (p != l) (p != (l $ left)) ((l $ left) != null) (p != ((l $ left) $ left)) (((l $ left) $ left) != null)) (p $ size := 1) else 0)";
+  const std::string write =
+      "(if (and (p != null) (p != r) (p != l) (p != (l $ left)) ((l $ left) != null) (p != ((l $ "
+      "left) $ left)) (((l $ left) $ left) != null)) (p $ size := 1) else 0)";
   EXPECT_EQ(keeps_of(unlinked + on_two(write), {"--k", "7"}).exit_code, 10);
 }
 
 TEST(UnfoldMatch, ABoundMayWidenButNotNarrow) {
   const auto moved = [](const std::string& step) {
-    return keeps_of(kOrdered + on_two("(if (and ((r $ right) = null) ((r $ key) < 99) (((l $ key) + 1) < (r $ key))) (r $ key := ((r $ key) " + step + " 1)) else 0)"), kDeep);
+    return keeps_of(kOrdered + on_two("(if (and ((r $ right) = null) ((r $ key) < 99) (((l $ key) "
+                                      "+ 1) < (r $ key))) (r $ key := ((r $ key) " +
+                                      step + " 1)) else 0)"),
+                    kDeep);
   };
   EXPECT_EQ(moved("+").exit_code, 0);
   EXPECT_EQ(moved("-").exit_code, 10);
@@ -208,14 +250,20 @@ TEST(UnfoldMatch, WhatTheEndOfTheRecursionReadsMustNotChange) {
   const std::string depth = R"((bool even [Node n] [int above]
       (if (n = null) (above = (this $ count)) else ((this @ even (n $ left) (above + 1)) and (this @ even (n $ right) (above + 1)))))
     (bool valid (this @ even (this $ root) 0)))";
-  EXPECT_EQ(keeps_of(depth + "(int test (if ((this $ count) > 2) (this $ count := 2) else 0))", {"--k", "3"}).exit_code, 10);
+  EXPECT_EQ(keeps_of(depth + "(int test (if ((this $ count) > 2) (this $ count := 2) else 0))",
+                     {"--k", "3"})
+                .exit_code,
+            10);
   EXPECT_EQ(keeps_of(depth + "(Node test (this $ mark := null))", kDeep).exit_code, 0);
 }
 
 TEST(UnfoldMatch, AnObjectBehindAnotherFieldMayBeSharedWithAnySubtree) {
-  const std::string weighed = R"((bool weighed [Node n] ((n = null) or (and (((n $ item) $ weight) = 0) (this @ weighed (n $ left)))))
+  const std::string weighed =
+      R"((bool weighed [Node n] ((n = null) or (and (((n $ item) $ weight) = 0) (this @ weighed (n $ left)))))
     (bool valid ((this @ is-ordered) and (this @ weighed (this $ root)))))";
-  const std::string write = "(var Item old := (r $ item) in (if (old != (l $ item)) (begin (r $ item := (new Item)) (old $ weight := 1)) else 0))";
+  const std::string write =
+      "(var Item old := (r $ item) in (if (old != (l $ item)) (begin (r $ item := (new Item)) (old "
+      "$ weight := 1)) else 0))";
   EXPECT_EQ(keeps_of(weighed + on_two(write), {"--k", "5"}).exit_code, 10);
 }
 

@@ -27,27 +27,34 @@ inline Pass order_pass() {
   if (below(2) == 0)
     return {fmt::format(R"((bool ordered [Node n] [long low] [long high]
        ((n = null) or (and (low {0} (n $ key)) ((n $ key) < high)
-         (this @ ordered (n $ left) low (n $ key)) (this @ ordered (n $ right) (n $ key) high)))))", less),
-            "(this @ ordered (this $ root) " + one_of({"-4294967296L 4294967296L", "0L 3L", "2147483645L 4294967296L"}) + ")"};
+         (this @ ordered (n $ left) low (n $ key)) (this @ ordered (n $ right) (n $ key) high)))))",
+                        less),
+            "(this @ ordered (this $ root) " +
+                one_of({"-4294967296L 4294967296L", "0L 3L", "2147483645L 4294967296L"}) + ")"};
   return {fmt::format(R"((bool ordered [Node n] [Node low] [Node high]
        ((n = null) or (and ((low = null) or ((low $ key) {0} (n $ key))) ((high = null) or ((n $ key) < (high $ key)))
-         (this @ ordered (n $ left) low n) (this @ ordered (n $ right) n high)))))", less),
+         (this @ ordered (n $ left) low n) (this @ ordered (n $ right) n high)))))",
+                      less),
           "(this @ ordered (this $ root) null null)"};
 }
 
 inline Pass parent_pass() {
-  const std::string own = one_of({"true", "(((n $ left) = null) or ((n $ left) != (n $ right)))", "(((n $ left) != null) or ((this $ mark) != n))",
+  const std::string own = one_of({"true", "(((n $ left) = null) or ((n $ left) != (n $ right)))",
+                                  "(((n $ left) != null) or ((this $ mark) != n))",
                                   "(((n $ right) != null) or (up = null) or ((this $ mark) = n))"});
   return {fmt::format(R"((bool linked [Node n] [Node up]
-       ((n = null) or (and ((n $ up) = up) {} (this @ linked (n $ left) n) (this @ linked (n $ right) n)))))", own),
+       ((n = null) or (and ((n $ up) = up) {} (this @ linked (n $ left) n) (this @ linked (n $ right) n)))))",
+                      own),
           "(this @ linked (this $ root) null)"};
 }
 
 inline Pass size_pass() {
-  const std::string sum = fmt::format("((n $ size) = (((this @ size-of (n $ left)) + (this @ size-of (n $ right))) + {}))",
-                                      one_of({"1", "1", "1073741824", "2147483647"}));
+  const std::string sum = fmt::format(
+      "((n $ size) = (((this @ size-of (n $ left)) + (this @ size-of (n $ right))) + {}))",
+      one_of({"1", "1", "1073741824", "2147483647"}));
   const std::string calls = "(this @ sized (n $ left)) (this @ sized (n $ right))";
-  return {"(bool sized [Node n] ((n = null) or (and " + (below(2) == 0 ? sum + " " + calls : calls + " " + sum) + ")))",
+  return {"(bool sized [Node n] ((n = null) or (and " +
+              (below(2) == 0 ? sum + " " + calls : calls + " " + sum) + ")))",
           "(this @ sized (this $ root))"};
 }
 
@@ -57,7 +64,8 @@ inline Pass height_pass() {
          else (var int h := (this @ height (n $ left) (n $ red)) in
            (if ((h >= 0) and ((this @ height (n $ right) (n $ red)) {} h)) (if (n $ red) h else (h + 1)) else -1))))))",
                       one_of({"0", "0", "2147483646"}), one_of({"=", "=", "<="})),
-          one_of({"((this @ height (this $ root) true) >= 0)", "((this @ height (this $ root) false) = (this $ count))"})};
+          one_of({"((this @ height (this $ root) true) >= 0)",
+                  "((this @ height (this $ root) false) = (this $ count))"})};
 }
 
 /// It fails on a red node without a parent, and is used under a negation.
@@ -75,7 +83,8 @@ inline Pass loop_pass() {
 }
 
 inline std::string node() {
-  return one_of({"(this $ root)", "(this $ root)", "x", "x", "x", "p", "(this $ mark)", "(x $ left)", "(x $ right)", "(x $ up)"});
+  return one_of({"(this $ root)", "(this $ root)", "x", "x", "x", "p", "(this $ mark)",
+                 "(x $ left)", "(x $ right)", "(x $ up)"});
 }
 
 inline std::string test() {
@@ -84,9 +93,15 @@ inline std::string test() {
     case 1: return fmt::format("({} = {})", node(), node());
     case 2: return fmt::format("({} $ red)", node());
     case 3: return fmt::format("(key {} ({} $ key))", one_of({"<", "="}), node());
-    case 4: return fmt::format("((({} $ key) - ({} $ key)) < {})", node(), node(), one_of({"0", "2", "3"}));
-    case 5: return fmt::format("((this $ count) {} {})", one_of({"<", "="}), one_of({"1", "2", "2147483647"}));
-    default: return fmt::format("(((this @ size-of {}) + 1) {} {})", node(), one_of({"<", "="}), one_of({"0", "3", "4"}));
+    case 4:
+      return fmt::format("((({} $ key) - ({} $ key)) < {})", node(), node(),
+                         one_of({"0", "2", "3"}));
+    case 5:
+      return fmt::format("((this $ count) {} {})", one_of({"<", "="}),
+                         one_of({"1", "2", "2147483647"}));
+    default:
+      return fmt::format("(((this @ size-of {}) + 1) {} {})", node(), one_of({"<", "="}),
+                         one_of({"0", "3", "4"}));
   }
 }
 
@@ -94,12 +109,22 @@ inline std::string statement(int depth) {
   switch (below(depth > 0 ? 10 : 7)) {
     case 0:
     case 1: return fmt::format("(x := {})", node());
-    case 2: return fmt::format("(x $ {} := {})", one_of({"left", "right", "up"}), one_of({"null", node(), "(this @ leaf x key)"}));
-    case 3: return one_of({"(x $ key := key)", "(x $ red := (not (x $ red)))", "(x $ size := ((x $ size) + 1))"});
+    case 2:
+      return fmt::format("(x $ {} := {})", one_of({"left", "right", "up"}),
+                         one_of({"null", node(), "(this @ leaf x key)"}));
+    case 3:
+      return one_of(
+          {"(x $ key := key)", "(x $ red := (not (x $ red)))", "(x $ size := ((x $ size) + 1))"});
     case 4: return fmt::format("(this $ {} := {})", one_of({"root", "mark"}), node());
-    case 5: return "(while ((x != null) and (key != (x $ key))) (x := (if (key < (x $ key)) (x $ left) else (x $ right))))";
-    case 6: return "(var Node l := (x $ left) in (begin (x $ left := (l $ right)) (l $ right := x) (this $ root := l)))";
-    default: return fmt::format("(if {} (begin {} true) else (begin {} true))", test(), statement(depth - 1), statement(depth - 1));
+    case 5:
+      return "(while ((x != null) and (key != (x $ key))) (x := (if (key < (x $ key)) (x $ left) "
+             "else (x $ right))))";
+    case 6:
+      return "(var Node l := (x $ left) in (begin (x $ left := (l $ right)) (l $ right := x) (this "
+             "$ root := l)))";
+    default:
+      return fmt::format("(if {} (begin {} true) else (begin {} true))", test(),
+                         statement(depth - 1), statement(depth - 1));
   }
 }
 
@@ -107,7 +132,8 @@ enum class End : std::uint8_t { returns_value, asserts_invariant };
 
 inline std::string program(End end) {
   std::string methods, calls;
-  const std::vector<Pass (*)()> kinds{order_pass, parent_pass, size_pass, height_pass, failing_pass, loop_pass};
+  const std::vector<Pass (*)()> kinds{order_pass,  parent_pass,  size_pass,
+                                      height_pass, failing_pass, loop_pass};
   const int first = below(4);
   for (int i = 0; i < static_cast<int>(kinds.size()); ++i) {
     if (i != first && below(3) != 0) continue;
@@ -117,9 +143,11 @@ inline std::string program(End end) {
   }
   std::string body;
   for (int i = below(3); i >= 0; --i) body += "\n         " + statement(1);
-  const std::string result = end == End::asserts_invariant ? "(assert (this @ valid)) 0"
-                                                           : fmt::format("(if {} (this @ size-of x) else (key + 1))", test());
-  return fmt::format(R"((((class Node ([int key] [int size] [bool red] [Node left] [Node right] [Node up]) ())
+  const std::string result = end == End::asserts_invariant
+                                 ? "(assert (this @ valid)) 0"
+                                 : fmt::format("(if {} (this @ size-of x) else (key + 1))", test());
+  return fmt::format(
+      R"((((class Node ([int key] [int size] [bool red] [Node left] [Node right] [Node up]) ())
   (class Tree ([Node root] [Node mark] [int count])
     ((int size-of [Node n] (if (n = null) 0 else (n $ size))){}
      (bool valid (and true{}))
@@ -128,7 +156,8 @@ inline std::string program(End end) {
      (int test [Node p] [int key]
        (var Node x := (this $ root) in (begin{}
          {}))))))
- (Tree test)))", methods, calls, body, result);
+ (Tree test)))",
+      methods, calls, body, result);
 }
 
 }  // namespace heapsum::testing::tree_programs

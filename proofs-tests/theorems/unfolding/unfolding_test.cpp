@@ -28,11 +28,13 @@ void replay_witnesses(const task::Task& task, Tally& tally) {
   hooks.on_path = [&](std::uint64_t number, const Config& c) {
     ++tally.paths;
     if (c.outcome().kind == semantics::OutcomeKind::assertion_failure) ++tally.failing;
-    if (number > kMostWitnesses || c.is_unsure() || !semantics::is_complete(c.outcome().kind)) return;
+    if (number > kMostWitnesses || c.is_unsure() || !semantics::is_complete(c.outcome().kind))
+      return;
     const auto input = desk.input_of(c);
     RC_ASSERT(input.has_value());
     std::optional<semantics::Outcome> concrete;
-    explore::run_concretely(task.program(), *input, kMostSteps, [&](const Config& end) { concrete = end.outcome(); });
+    explore::run_concretely(task.program(), *input, kMostSteps,
+                            [&](const Config& end) { concrete = end.outcome(); });
     RC_ASSERT(concrete.has_value());
     RC_ASSERT(std::string(word(concrete->kind)) == std::string(word(c.outcome().kind)));
     RC_ASSERT(concrete->where.value == c.outcome().where.value);
@@ -46,20 +48,29 @@ Tally checked(tree_programs::End end, int count) {
   rc::detail::TestParams params = rc::detail::configuration().testParams;
   params.maxSuccess = count;
   params.disableShrinking = true;
-  const auto result = rc::detail::checkTestable([&] {
-    const std::string text = tree_programs::program(end);
-    RC_LOG(text);
-    const programs::Target target = programs::read_text(text, {.program = "trees.javalite", .entry = {}, .assumed = {"valid"}, .class_path = {}, .jdk = {}}).value();
-    diff::Settings settings{.accepted = {.heaps = true, .rounds = true}};
-    settings.how = {.invariant = task::Invariant::unfold, .limits = {.k = 2, .unwind = 3}, .budget = {.timeout_seconds = 0, .max_work = kMostWork}};
-    const task::Task task = task::task_of(target, settings.how).value();
-    RC_ASSERT(task.why_not_unfolded.empty());
-    const report::DiffFindings found = diff::compared(target, settings);
-    if (found.disagreement) RC_FAIL(found.disagreement->what);
-    ++tally.programs;
-    if (!report::is_related(found.verdict)) ++tally.skipped;
-    replay_witnesses(task, tally);
-  }, rc::detail::TestMetadata{}, params);
+  const auto result = rc::detail::checkTestable(
+      [&] {
+        const std::string text = tree_programs::program(end);
+        RC_LOG(text);
+        const programs::Target target = programs::read_text(text, {.program = "trees.javalite",
+                                                                   .entry = {},
+                                                                   .assumed = {"valid"},
+                                                                   .class_path = {},
+                                                                   .jdk = {}})
+                                            .value();
+        diff::Settings settings{.accepted = {.heaps = true, .rounds = true}};
+        settings.how = {.invariant = task::Invariant::unfold,
+                        .limits = {.k = 2, .unwind = 3},
+                        .budget = {.timeout_seconds = 0, .max_work = kMostWork}};
+        const task::Task task = task::task_of(target, settings.how).value();
+        RC_ASSERT(task.why_not_unfolded.empty());
+        const report::DiffFindings found = diff::compared(target, settings);
+        if (found.disagreement) RC_FAIL(found.disagreement->what);
+        ++tally.programs;
+        if (!report::is_related(found.verdict)) ++tally.skipped;
+        replay_witnesses(task, tally);
+      },
+      rc::detail::TestMetadata{}, params);
   if (!result.is<rc::detail::SuccessResult>()) {
     rc::detail::printResultMessage(result, std::cerr);
     ADD_FAILURE() << "an unfolding is not exact";

@@ -446,8 +446,9 @@ class CheckText {
     if (m.options.k) text += " of up to " + counted(*m.options.k, "level");
     if (m.options.max_array_length) text += " within the bound on arrays";
     if (m.cut > 0 && m.options.unwind)
-      text += fmt::format(" on which {} needs at most {} iterations or nested calls",
-                          m.entry.substr(m.entry.rfind('.', m.entry.find('(')) + 1), *m.options.unwind);
+      text +=
+          fmt::format(" on which {} needs at most {} iterations or nested calls",
+                      m.entry.substr(m.entry.rfind('.', m.entry.find('(')) + 1), *m.options.unwind);
     return text;
   }
 

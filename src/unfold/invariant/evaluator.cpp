@@ -419,8 +419,12 @@ class Evaluator {
       return logic_.with_sign(invoked(e.target, arguments), sign->second);
     if (e.of_class || !program_[e.target].overridden) return invoked(e.target, arguments);
     std::map<MethodId, std::vector<syntax::ClassId>> targets;
+    fail_if(logic_.negated(logic_.has_usual_class(arguments[0], type_of(e.object))),
+            OutcomeKind::unsupported);
+    if (is_dead()) return logic_.null;
     for (const syntax::ClassId of : logic_.subclasses(type_of(e.object).of))
-      targets[syntax::implementation(program_, of, e.target)].push_back(of);
+      if (logic_.is_usual(of, type_of(e.object).of))
+        targets[syntax::implementation(program_, of, e.target)].push_back(of);
     return targets.empty() ? logic_.default_of(type_of(at_))
                            : dispatched(targets, targets.begin(), arguments)[0];
   }

@@ -11,10 +11,11 @@ Expr Level::ends_normally(const Logic& logic) const {
   return logic.negated(logic.any(guards));
 }
 
-Expr Level::types(Logic& logic, RecursionId recursion) const {
+Expr Level::types(Logic& logic, RecursionId recursion, Heap heap) const {
   Exprs all;
   const auto add = [&](const Expr& value, syntax::Type type) {
     all.push_back(logic.has_type(value, type));
+    if (heap == Heap::input) all.push_back(logic.has_usual_class(value, type));
   };
   const Recursion& own = logic.plan.recursions[recursion];
   for (std::size_t i = 0; i < arguments.size(); ++i) add(arguments[i], own.parameters[i].type);

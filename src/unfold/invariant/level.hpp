@@ -27,7 +27,8 @@ struct Level {
   /// States that no error ends this level.
   [[nodiscard]] Expr ends_normally(const Logic& logic) const;
   /// States the types of the arguments, of the results of the calls and of the reads, and that the root is not null.
-  [[nodiscard]] Expr types(Logic& logic, RecursionId recursion) const;
+  enum class Heap : std::uint8_t { input, changed };
+  [[nodiscard]] Expr types(Logic& logic, RecursionId recursion, Heap heap = Heap::input) const;
 };
 
 /// Returns a new constant for each parameter.

@@ -23,6 +23,10 @@ class Planner {
 
   void run() {
     find_levels();
+    // A box is a further class for dispatch, which may find further code.
+    for (const Field& f : logic_.fields())
+      if (logic_.has_box(f)) plan_.boxed.insert(f.owner);
+    if (!plan_.boxed.empty()) find_levels();
     if (!choose_roots(0))
       throw Misfit{fmt::format("has a {} that does not descend along the fields of one {}",
                                plan_.recursions[stuck_].loop ? "loop" : "recursion",
@@ -41,7 +45,7 @@ class Planner {
     assume_invariants(logic_, recording(logic_, top), top.arguments);
     Exprs types;
     for (const Expr& read : top.reads)
-      types.push_back(logic_.has_type(read, logic_.field_of(read)->type));
+      types.push_back(logic_.is_input(read, logic_.field_of(read)->type));
     exclude_unsupported(top, logic_.all(types), *plan_.invariants.begin());
     for (const Field& f : logic_.fields()) plan_.fields.push_back({f.owner.value, f.slot.value});
   }
@@ -72,6 +76,8 @@ class Planner {
 
   /// Of the recursions that are called, which need not be all that the call graph has.
   void find_levels() {
+    levels_.clear();
+    order_.clear();
     Level top{roots_of_entry()};
     assume_invariants(logic_, without_roots(top), top.arguments);
     for (std::vector<Level::Call> open = top.calls; !open.empty();) {

@@ -36,7 +36,7 @@ class Frames::Step {
       goals.push_back(logic_.same(old_.results[i], new_.results[i]));
     for (const Level::Call& call : new_.calls)
       goals.push_back(logic_.implies(call.guard, is_matched(call, results)));
-    facts.add(logic_.both(new_.types(logic_, id_), logic_.all(types_)));
+    facts.add(logic_.both(new_.types(logic_, id_, Level::Heap::changed), logic_.all(types_)));
     for (const Expr& other : others_)
       for (const Expr& below : below_)
         facts.add(logic_.implies(
@@ -119,7 +119,7 @@ Frames::Frames(Logic& logic, const Limits& limits, Costs& costs)
     const Level& level =
         frames_.emplace_back(level_of(logic, id, arbitrary_arguments(logic, id))).level;
     for (const Level::Failure& failure : level.failures)
-      if (!facts_.refutes(logic.both(level.types(logic, id), failure.guard)))
+      if (!facts_.refutes(logic.both(level.types(logic, id, Level::Heap::changed), failure.guard)))
         sites_.insert(failure.site);
   }
   find_inputs();
@@ -183,6 +183,15 @@ void Frames::derive(Results results) {
       }
 }
 
+syntax::Type Frames::type_of(RecursionId id, const Expr& input) const {
+  if (const Field* f = logic_.field_of(input)) return f->type;
+  const Exprs& arguments = frames_[id].level.arguments;
+  const auto own = std::ranges::find_if(arguments, [&](const Expr& a) { return is(a, input); });
+  return logic_.plan.recursions[id]
+      .parameters[static_cast<std::size_t>(own - arguments.begin())]
+      .type;
+}
+
 Expr Frames::related(const Level::Call& old, const Exprs& arguments, const Heaps& heaps,
                      Results results) {
   const Frame& frame = frames_[old.recursion];
@@ -212,8 +221,10 @@ Expr Frames::related(const Level::Call& old, const Exprs& arguments, const Heaps
   };
   Exprs all{results == Results::good ? is_valid(logic_, old.recursion, old.results) : logic_.yes};
   for (std::size_t i = 0; i < frame.inputs.size(); ++i) {
-    if (lemma.relations[i] == Relation::free) continue;
     const Expr& input = frame.inputs[i];
+    if (logic_.is_reference(input))
+      all.push_back(logic_.has_usual_class(after(input), type_of(old.recursion, input)));
+    if (lemma.relations[i] == Relation::free) continue;
     Exprs cases;
     // Nothing is read through null.
     for (Expr e = input; logic_.field_of(e) != nullptr && !is(e.arg(0), logic_.statics);) {

@@ -32,6 +32,47 @@ Logic::Logic(const syntax::Program& of, const Plan& by)
   // Two tags for each class, and one for the constants.
   for (std::size_t i = 0; i <= kFreeTokens + 2 * program.classes.size(); ++i)
     tokens_.push_back(fresh(token_));
+  find_classes_of_input();
+}
+
+void Logic::find_classes_of_input() {
+  std::vector<syntax::Type> open;
+  const auto add = [&](ClassId of) {
+    if (!of_input_.insert(of).second) return;
+    for (std::size_t f = 0; f < program[of].fields.size(); ++f)
+      if (of != program.statics || !plan.roles.initialized.contains(syntax::FieldSlot(f)))
+        open.push_back(program[of].fields[f].type.resolved);
+  };
+  if (program.has_this()) add(program.entry_owner);
+  if (program.statics) add(*program.statics);
+  if (!program.constants.empty()) add(*program.string);
+  for (const syntax::Parameter& p : program[program.entry].parameters)
+    open.push_back(p.type.resolved);
+  while (!open.empty()) {
+    const syntax::Type type = open.back();
+    open.pop_back();
+    if (type.kind == syntax::Type::Kind::object)
+      std::ranges::for_each(program[type.of].concrete, add);
+  }
+}
+
+/// A class that is never a new object of the declared type may still be there as an alias.
+bool Logic::may_be_input(ClassId of, ClassId declared) const {
+  return of == declared || of_input_.contains(of) ||
+         std::ranges::count(program[declared].concrete, of) > 0;
+}
+
+bool Logic::is_usual(ClassId of, ClassId declared) const {
+  const auto is_library = [&](syntax::MethodId m) { return program[m].is_library; };
+  return may_be_input(of, declared) || plan.boxed.contains(of) ||
+         std::ranges::none_of(program[of].methods, is_library);
+}
+
+Expr Logic::has_usual_class(const Expr& value, syntax::Type type) {
+  if (type.kind != syntax::Type::Kind::object) return yes;
+  std::vector<ClassId> others = subclasses(type.of);
+  std::erase_if(others, [&](ClassId of) { return is_usual(of, type.of); });
+  return negated(is_of(value, others));
 }
 
 Expr Logic::axioms() {
@@ -183,7 +224,8 @@ Expr Logic::is_input(const Expr& value, syntax::Type type) {
   }
   if (type.kind != syntax::Type::Kind::object) return yes;
   Exprs cases{same(value, null)};
-  for (const ClassId of : subclasses(type.of)) cases.push_back(has_tag(value, of, Origin::input));
+  for (const ClassId of : subclasses(type.of))
+    if (may_be_input(of, type.of)) cases.push_back(has_tag(value, of, Origin::input));
   if (!program.constants.empty() && syntax::is_subclass(program, *program.string, type.of))
     cases.push_back(has_tag(value, *program.string, Origin::constant));
   return any(cases);

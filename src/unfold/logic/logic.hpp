@@ -113,6 +113,10 @@ class Logic {
   Expr is_input(const Expr& value, syntax::Type type);
   /// The same for a value that the method may have stored.
   Expr has_type(const Expr& value, syntax::Type type);
+  /// States that the value has no class for which `is_usual` is false. That holds of all values in a call on the input.
+  Expr has_usual_class(const Expr& value, syntax::Type type);
+  /// False for a class of a library that no input has. A call on such an object is not supported, so its code need not fit.
+  [[nodiscard]] bool is_usual(syntax::ClassId of, syntax::ClassId declared) const;
   /// The tag of an object is a token that says its class and its origin.
   [[nodiscard]] Expr tag_of(const Expr& object) const;
   [[nodiscard]] bool is_tag(const Expr& e) const { return z3::eq(e.decl(), tag_); }
@@ -125,6 +129,7 @@ class Logic {
 
   /// An object that the invariant allocates to hold a number. Its identity is never tested, so it is a function of the number.
   Expr box(const Field& holding, const Expr& number);
+  [[nodiscard]] bool has_box(const Field& holding) const { return boxes_.contains(holding.number); }
   /// Returns the field that holds the number, or null if the term is not a box.
   [[nodiscard]] const Field* boxed_in(const Expr& e) const;
 
@@ -135,6 +140,8 @@ class Logic {
   [[nodiscard]] const Expr& tag(syntax::ClassId of, guard::Kind::Origin origin) const;
   /// True if the term is a literal, has a known sign, or is a choice that has such a term.
   [[nodiscard]] bool is_like_literal(const Expr& e) const;
+  void find_classes_of_input();
+  [[nodiscard]] bool may_be_input(syntax::ClassId of, syntax::ClassId declared) const;
   [[nodiscard]] Expr joined(const Exprs& parts, const Expr& neutral) const;
 
   solver::Context owned_;
@@ -144,6 +151,7 @@ class Logic {
   z3::func_decl tag_;
   Exprs tokens_;
   ExprMap<int> signs_;
+  std::set<syntax::ClassId> of_input_;  // the classes that some new object of the input may have
   std::deque<Field> fields_;
   std::map<std::pair<syntax::ClassId, syntax::FieldSlot>, const Field*> by_slot_;
   std::unordered_map<Z3_func_decl, const Field*> by_function_, boxed_;
