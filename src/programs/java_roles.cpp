@@ -51,13 +51,35 @@ class RoleFinder {
     const auto* flag =
         call != nullptr ? std::get_if<syntax::ReadField>(&program_[test->condition].node) : nullptr;
     return flag != nullptr && flag->of_class && call->target.index() < program_.methods.size() &&
-           is_initializer(program_[call->target]);
+           is_initializer(program_[call->target]) && cannot_fail(call->target);
+  }
+
+  /// The class of the entry is initialized before the invariant runs. Others may only store constants in static fields.
+  [[nodiscard]] bool cannot_fail(MethodId initializer) const {
+    const syntax::Method& m = program_[initializer];
+    if (m.is_library || m.owner == program_.entry_owner) return true;
+    for (const ExprId step : syntax::children(program_[m.body].node))
+      if (std::holds_alternative<syntax::Try>(program_[step].node))
+        return stores_constants(syntax::children(program_[step].node).front());
+    return stores_constants(m.body);
+  }
+
+  [[nodiscard]] bool stores_constants(ExprId e) const {
+    const syntax::Node& node = program_[e].node;
+    const auto* write = std::get_if<syntax::WriteField>(&node);
+    const bool is_plain =
+        (write != nullptr && write->of_class) || std::holds_alternative<syntax::Begin>(node) ||
+        std::holds_alternative<syntax::Boolean>(node) || std::holds_alternative<syntax::Null>(node) ||
+        std::holds_alternative<syntax::Integer>(node) || std::holds_alternative<syntax::Decimal>(node);
+    return is_plain && std::ranges::all_of(syntax::children(node),
+                                           [this](ExprId part) { return stores_constants(part); });
   }
 
   void add_method(MethodId id) {
     const syntax::Method& m = program_[id];
-    if (m.role == syntax::Method::Role::wrapper || is_initializer(m)) add_written_statics(m.body);
     const std::string_view owner = java_name(m.owner);
+    if (m.role == syntax::Method::Role::wrapper || is_initializer(m))
+      add_written_statics(m.body, is_initializer(m) && owner == "java/lang/System");
     const std::string name = lower::source_member(program_, m.name);
     if (m.kind == syntax::Method::Kind::of_class && m.name.starts_with("constant-"))
       roles_.printers.insert(id);
@@ -94,13 +116,16 @@ class RoleFinder {
            (name == "append" || name == "toString" || name == "toNewString");
   }
 
-  void add_written_statics(ExprId body) {
+  void add_written_statics(ExprId body, bool is_of_system) {
     for (std::vector open{body}; !open.empty();) {
       const syntax::Node& node = program_[open.back()].node;
       open.pop_back();
       if (const auto* write = std::get_if<syntax::WriteField>(&node);
-          write != nullptr && write->of_class)
+          write != nullptr && write->of_class) {
         roles_.initialized.insert(write->slot);
+        if (is_of_system && (write->field == "out" || write->field == "err"))
+          roles_.streams.insert(write->slot);
+      }
       std::ranges::copy(syntax::children(node), std::back_inserter(open));
     }
   }

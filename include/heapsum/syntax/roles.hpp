@@ -10,10 +10,12 @@
 namespace heapsum::syntax {
 
 struct Roles {
-  /// Expressions that initialize a class on its first use.
+  /// Expressions that initialize a class on its first use, and cannot fail.
   std::set<ExprId> initializations{};
   /// Static fields that initializers fill, and which are therefore not part of the input.
   std::set<FieldSlot> initialized{};
+  /// Those of them that hold the standard streams, which are never null.
+  std::set<FieldSlot> streams{};
   /// Methods that only print, or build a string to be printed, and cannot fail.
   std::set<MethodId> printers{};
   /// Classes whose objects those methods fill.

@@ -105,6 +105,16 @@ TEST(UnfoldPrune, ASumThatOverflowsKeepsItsNegativeValues) {
   EXPECT_EQ(results_of(run_of(methods, {"--k", "2"})), kBoth);
 }
 
+TEST(UnfoldPrune, AClampOfTheProgramIsNoOverflow) {
+  const std::string methods =
+      R"((int clamp [int x] (if (x <= 100) (if (0 <= x) x else 0) else 100))
+    (bool sized [Node n] ((n = null) or (and ((n $ key) >= 0) ((n $ key) < 1000)
+      ((n $ size) = ((this @ clamp ((n $ key) + 1)) >> 0)) (this @ sized (n $ left)))))
+    (bool valid (this @ sized (this $ root)))
+    (bool test (if ((this @ size-of (this $ root)) > 100) true else false)))";
+  EXPECT_EQ(results_of(run_of(methods, {"--k", "2"})), (Words{"false", "false"}));
+}
+
 TEST(UnfoldConfirm, LemmasFromAFewCompletionsConfirmAllOtherPaths) {
   const json report = findings(kRedBlack, unfolded({"--entry", "insert", "--k", "4", "--brief"}));
   EXPECT_EQ(count_of(report, "confirmed"), 134);

@@ -25,7 +25,11 @@ class Evaluator {
 
   Exprs level(RecursionId id, const Exprs& arguments) {
     if (hooks_.has_roots) root_ = arguments[plan_.recursions[id].root];
-    return inlined(id, arguments);
+    const Exprs results = inlined(id, arguments);
+    at_ = start_of(program_, plan_.recursions[id]);
+    pass_ = plan_.recursions[id].method;
+    refuse_strings(results);
+    return results;
   }
 
   Expr invoked(MethodId m, const Exprs& arguments) {
@@ -89,10 +93,15 @@ class Evaluator {
   /// Of an expression whose value is used as more than an argument of a printer.
   Expr used(ExprId e) {
     const Expr result = value(e);
-    if (logic_.is_reference(result))
-      for (const Leaf& leaf : logic_.leaves(result))
-        if (is(leaf.value, logic_.printed)) refuse("uses a string");
+    refuse_strings({result});
     return result;
+  }
+
+  void refuse_strings(const Exprs& values) const {
+    for (const Expr& v : values)
+      if (logic_.is_reference(v))
+        for (const Leaf& leaf : logic_.leaves(v))
+          if (is(leaf.value, logic_.printed)) refuse("uses a string");
   }
 
   Expr is_null(const Expr& r) {
@@ -354,7 +363,8 @@ class Evaluator {
 
   Expr of(const syntax::ReadField& e) {
     if (e.of_class && plan_.roles.initialized.contains(e.slot)) {
-      if (type_of(at_).is_reference() && is_printer_class(type_of(at_).of)) return logic_.printed;
+      if (plan_.roles.streams.contains(e.slot)) return logic_.printed;
+      if (e.field.starts_with("is-")) refuse("starts a class initializer that may fail");
       refuse(fmt::format("reads the static field {}, which an initializer sets", e.field));
     }
     const Expr holder = e.of_class ? logic_.statics : used(e.object);
@@ -367,10 +377,6 @@ class Evaluator {
         (type_of(at_).kind == syntax::Type::Kind::object && program_[type_of(at_).of].is_stream))
       refuse(fmt::format("reads the field {}, which holds no alias", e.field));
     return read_through(logic_, hooks_.read, logic_.field(of, e.slot), holder);
-  }
-
-  [[nodiscard]] bool is_printer_class(syntax::ClassId of) const {
-    return plan_.roles.builders.contains(of);
   }
 
   Expr is_instance(const Expr& object, syntax::Type declared, syntax::ClassId of) {
@@ -396,7 +402,7 @@ class Evaluator {
   }
 
   Expr of(const syntax::New& e) const {
-    if (!is_printer_class(e.of))
+    if (!plan_.roles.builders.contains(e.of))
       refuse(fmt::format("allocates an object of class {}", e.class_name));
     return logic_.printed;
   }
@@ -466,6 +472,7 @@ class Evaluator {
   Exprs called(RecursionId id, const Exprs& arguments) {
     const Recursion& recursion = plan_.recursions[id];
     if (is_dead()) return defaults_of(recursion);
+    refuse_strings(arguments);
     if (!hooks_.has_roots) return hooks_.call(id, arguments, state_.guard);
     const Expr& root = arguments[recursion.root];
     const auto on = [&](const Expr& other) {

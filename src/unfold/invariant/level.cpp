@@ -18,7 +18,12 @@ Expr Level::types(Logic& logic, RecursionId recursion, Heap heap) const {
     if (heap == Heap::input) all.push_back(logic.has_usual_class(value, type));
   };
   const Recursion& own = logic.plan.recursions[recursion];
-  for (std::size_t i = 0; i < arguments.size(); ++i) add(arguments[i], own.parameters[i].type);
+  for (std::size_t i = 0; i < arguments.size(); ++i) {
+    const Variable& p = own.parameters[i];
+    add(arguments[i], p.type);
+    const bool is_receiver = p.slot.index() == 0 && p.type.kind == syntax::Type::Kind::object;
+    if (is_receiver) all.push_back(logic.negated(logic.same(arguments[i], logic.null)));
+  }
   for (const Call& call : calls)
     for (std::size_t i = 0; i < call.results.size(); ++i)
       add(call.results[i], logic.plan.recursions[call.recursion].results[i]);

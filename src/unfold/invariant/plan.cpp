@@ -27,6 +27,7 @@ class Planner {
     for (const Field& f : logic_.fields())
       if (logic_.has_box(f)) plan_.boxed.insert(f.owner);
     if (!plan_.boxed.empty()) find_levels();
+    for (const auto& [id, level] : levels_) refuse_boxed_results(plan_.recursions[id]);
     if (!choose_roots(0))
       throw Misfit{fmt::format("has a {} that does not descend along the fields of one {}",
                                plan_.recursions[stuck_].loop ? "loop" : "recursion",
@@ -51,6 +52,16 @@ class Planner {
   }
 
  private:
+  /// The result of a call that waits stands for an object of the heap, which a new box is not.
+  void refuse_boxed_results(const Recursion& recursion) const {
+    for (const syntax::Type type : recursion.results)
+      for (const syntax::ClassId box : plan_.boxed)
+        if (type.kind == syntax::Type::Kind::object && syntax::is_subclass(program_, box, type.of))
+          throw Misfit{fmt::format("has a {} whose result may be a boxed number",
+                                   recursion.loop ? "loop" : "recursion"),
+                       start_of(program_, recursion), recursion.method};
+  }
+
   /// An error makes an input invalid, but unsupported code would only hide it.
   void exclude_unsupported(const Level& level, const Expr& types, syntax::MethodId pass) {
     const Limits limits{.of_solver = {.effort = solver::kBriefEffort}};

@@ -94,7 +94,8 @@ class Integers {
   }
 
   [[nodiscard]] Expr shifted_by(NumberKind kind, const Expr& a, unsigned distance) const {
-    if (distance == 0) return a;
+    // Never the operand itself, which `unwrapped` could mistake for the result of a wrap.
+    if (distance == 0) return a + 0;
     const Expr power = logic_.context().int_val(std::uint64_t{1} << distance);
     if (kind == NumberKind::shift_left) return product(a, power);
     return (kind == NumberKind::shift_right ? a : Expr(z3::ite(a < 0, a + size_, a))) / power;
@@ -145,9 +146,11 @@ Expr unwrapped(const Expr& e) {
   if (kind_of(e) != Z3_OP_ITE || kind_of(e.arg(0)) != Z3_OP_LE || kind_of(e.arg(1)) != Z3_OP_ITE)
     return e;
   const Expr exact = e.arg(0).arg(0);
-  const bool is_wrapped = is(e.arg(1).arg(1), exact) && e.arg(0).arg(1).is_numeral() &&
-                          kind_of(e.arg(1).arg(0)) == Z3_OP_LE &&
-                          kind_of(exact) != Z3_OP_UNINTERPRETED;
+  const auto limit = literal_in(e.arg(0).arg(1));
+  const bool is_wrapped = is(e.arg(1).arg(1), exact) && kind_of(e.arg(1).arg(0)) == Z3_OP_LE &&
+                          kind_of(exact) != Z3_OP_UNINTERPRETED &&
+                          (limit == guard::range_of(NumberType::int32).greatest ||
+                           limit == guard::range_of(NumberType::int64).greatest);
   return is_wrapped ? exact : e;
 }
 
