@@ -67,10 +67,12 @@ class RoleFinder {
   [[nodiscard]] bool stores_constants(ExprId e) const {
     const syntax::Node& node = program_[e].node;
     const auto* write = std::get_if<syntax::WriteField>(&node);
-    const bool is_plain =
-        (write != nullptr && write->of_class) || std::holds_alternative<syntax::Begin>(node) ||
-        std::holds_alternative<syntax::Boolean>(node) || std::holds_alternative<syntax::Null>(node) ||
-        std::holds_alternative<syntax::Integer>(node) || std::holds_alternative<syntax::Decimal>(node);
+    const bool is_plain = (write != nullptr && write->of_class) ||
+                          std::holds_alternative<syntax::Begin>(node) ||
+                          std::holds_alternative<syntax::Boolean>(node) ||
+                          std::holds_alternative<syntax::Null>(node) ||
+                          std::holds_alternative<syntax::Integer>(node) ||
+                          std::holds_alternative<syntax::Decimal>(node);
     return is_plain && std::ranges::all_of(syntax::children(node),
                                            [this](ExprId part) { return stores_constants(part); });
   }

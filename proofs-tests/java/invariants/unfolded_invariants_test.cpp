@@ -44,10 +44,12 @@ TEST_F(UnfoldedJava, BoxedBoundsAndMessagesUnfoldAndAJvmConfirmsAViolation) {
       }
       return ok(n.left, low, n.key) && ok(n.right, n.key, high);
     })";
-  EXPECT_TRUE(ends(keeps(ordered, "N l = root.left; root.left = l.right; l.right = root; root = l;", 20),
-                   0, "every valid input of up to 20 levels"));
-  EXPECT_TRUE(ends(keeps(ordered, "N l = root.left; root.left = l.left; l.right = root; root = l;", 20),
-                   10, "confirmed"));
+  EXPECT_TRUE(
+      ends(keeps(ordered, "N l = root.left; root.left = l.right; l.right = root; root = l;", 20), 0,
+           "every valid input of up to 20 levels"));
+  EXPECT_TRUE(
+      ends(keeps(ordered, "N l = root.left; root.left = l.left; l.right = root; root = l;", 20), 10,
+           "confirmed"));
 }
 
 TEST_F(UnfoldedJava, ARecursionMayReturnANumberButNoBox) {
