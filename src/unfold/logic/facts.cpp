@@ -35,12 +35,18 @@ Facts::Facts(Logic& logic, const Limits& limits, Costs& costs)
 void Facts::add(const Expr& fact) {
   constexpr std::uint64_t kWorkOfFact = 8;
   if (is(fact, logic_.yes)) return;
+  // An evaluation may add facts for a long time between two queries. It ends as if Z3 had been interrupted.
+  if (limits_.of_solver.budget.is_expired()) throw z3::exception("the time is up");
   costs_.work += kWorkOfFact;
   solver_.add(fact);
 }
 
 void Facts::push() {
-  solver_.push();
+  // Z3 takes the new facts in here, which can last as long as a query.
+  if (watch_) watch_->begin();
+  Z3_solver_push(logic_.context(), solver_);
+  if (watch_) watch_->end();
+  logic_.context().check_error();
   scopes_.push_back(undos_.size());
 }
 
