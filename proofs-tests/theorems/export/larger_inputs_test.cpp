@@ -53,7 +53,9 @@ bool forks_on_new_array(const syntax::Program& program, const Config& c) {
 
 void expect_right_marks(const std::string& text, const task::Settings& settings, Tally& tally) {
   constexpr std::uint64_t kMostPaths = 3000;
-  const programs::Target target = programs::read_text(text, {.program = "test.javalite"}).value();
+  programs::Wanted wanted;
+  wanted.program = "test.javalite";
+  const programs::Target target = programs::read_text(text, wanted).value();
   Exploration summary(target, settings, kMostPaths);
   const semantics::Bounds& bounds = summary.task.bounds;
   task::Settings wide{.mode = {semantics::PolicyName::lazy, "lazy"}, .limits = settings.limits};
