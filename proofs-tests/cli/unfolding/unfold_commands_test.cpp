@@ -38,9 +38,10 @@ TEST(UnfoldedRun, EachFormatShowsTheFoldedCalls) {
       "folded   height(this.root.right, this.root, this.root.red, this.root.key, 2147483648)"));
   EXPECT_TRUE(
       says(on_insert("run", {"--k", "2", "--format", "dot"}), "folded height(this.root.right"));
-  const ToolRun page = on_insert("view", {"--k", "2", "-o", "-"});
-  EXPECT_EQ(page.exit_code, 0) << page.err;
-  EXPECT_TRUE(says(page, "Folded calls of the invariant"));
+  const ScratchFile page("", ".html");
+  const ToolRun view = on_insert("view", {"--k", "2", "-o", page.name()});
+  EXPECT_EQ(view.exit_code, 0) << view.err;
+  EXPECT_TRUE(says(shell("cat " + page.name()), "Folded calls of the invariant"));
 }
 
 TEST(UnfoldedRun, TheNumberOfThreadsChangesNoByte) {
@@ -123,8 +124,11 @@ TEST(UnfoldedCompare, IsAColumn) {
                                "valid", "--k", "3", "--modes", "summary", "--column",
                                "unfold: summary --invariant unfold", "--format", "csv"});
   EXPECT_EQ(run.exit_code, 0) << run.err;
-  EXPECT_TRUE(says(run, "unfold,3,")) << run.out;
-  EXPECT_TRUE(says(run, ",46,")) << run.out;
+  const Words rows = lines_of(run.out);
+  ASSERT_EQ(rows.size(), 3U) << run.out;
+  EXPECT_NE(rows[1].find("finished,,331,"), std::string::npos) << rows[1];
+  EXPECT_NE(rows[2].find("finished,,46,"), std::string::npos) << rows[2];
+  EXPECT_NE(rows[2].find(",unfold,"), std::string::npos) << rows[2];
 }
 
 TEST(UnfoldedCheck, AVerdictFromARangeHoldsOnlyWithinTheLevels) {

@@ -141,8 +141,8 @@ TEST(UnfoldConfirm, ALemmaDoesNotApplyToARootWhoseLinksAParameterHasRead) {
       R"((int nodes [Node n] (if (n = null) 0 else ((this @ nodes (n $ left)) + 1)))
     (bool valid (((this $ mark) = (this $ root)) and ((this @ nodes (this $ root)) = 2))))" +
       methods.substr(methods.find("(int test"));
-  EXPECT_EQ(results_of(run_of(methods, {"--k", "2"})), (Words{"0", "1", "2", "3"}));
-  EXPECT_EQ(results_of(run_of(marked, {"--k", "2"})), (Words{"0", "1", "3"}));
+  EXPECT_EQ(results_of(run_of(methods, {"--k", "2"})), (Words{"0", "2", "3", "1"}));
+  EXPECT_EQ(results_of(run_of(marked, {"--k", "2"})), (Words{"0", "3", "1"}));
 }
 
 TEST(UnfoldComplete, AFieldThatPointsIntoAFoldedSubtreeGetsWhatTheInvariantSaysThere) {

@@ -49,7 +49,7 @@ TEST_F(UnfoldedJava, BoxedBoundsAndMessagesUnfoldAndAJvmConfirmsAViolation) {
            "every valid input of up to 20 levels"));
   EXPECT_TRUE(
       ends(keeps(ordered, "N l = root.left; root.left = l.left; l.right = root; root = l;", 20), 10,
-           "confirmed"));
+           "reproduced on a JVM"));
 }
 
 TEST_F(UnfoldedJava, ARecursionMayReturnANumberButNoBox) {

@@ -41,7 +41,7 @@ inline Pass order_pass() {
 inline Pass parent_pass() {
   const std::string own = one_of({"true", "(((n $ left) = null) or ((n $ left) != (n $ right)))",
                                   "(((n $ left) != null) or ((this $ mark) != n))",
-                                  "(((n $ right) != null) or (up = null) or ((this $ mark) = n))"});
+                                  "(or ((n $ right) != null) (up = null) ((this $ mark) = n))"});
   return {fmt::format(R"((bool linked [Node n] [Node up]
        ((n = null) or (and ((n $ up) = up) {} (this @ linked (n $ left) n) (this @ linked (n $ right) n)))))",
                       own),

@@ -52,12 +52,12 @@ Tally checked(tree_programs::End end, int count) {
       [&] {
         const std::string text = tree_programs::program(end);
         RC_LOG(text);
-        const programs::Target target = programs::read_text(text, {.program = "trees.javalite",
-                                                                   .entry = {},
-                                                                   .assumed = {"valid"},
-                                                                   .class_path = {},
-                                                                   .jdk = {}})
-                                            .value();
+        programs::Wanted wanted;
+        wanted.program = "trees.javalite";
+        wanted.assumed = {"valid"};
+        const auto read = programs::read_text(text, wanted);
+        if (!read) RC_FAIL(read.error());
+        const programs::Target& target = read.value();
         diff::Settings settings{.accepted = {.heaps = true, .rounds = true}};
         settings.how = {.invariant = task::Invariant::unfold,
                         .limits = {.k = 2, .unwind = 3},
