@@ -99,7 +99,7 @@ PROVING = ["apps/equiv/java/callers", "apps/equiv/java/initializer_reach", "clos
            "programs/contracts/obligations", "lower/initialisers/statements", "apps/check/grounds/audit",
            "apps/equiv/ledger/audit", "closure/audit"]
 GUESSING = ["drivers/effects", "drivers/accessors", "drivers/sizes", "drivers/parameter_use", "drivers/array_shapes",
-            "programs/lengths", "callers/api", "calls/shared_state", "calls/branches", "apps/check/labels/argument_flow",
+            "programs/lengths", "callers/api", "calls/shared_state", "calls/branches", "blame/argument_flow",
             "assumptions/code/own_code"]
 for word, clients in (("bootstrap_methods", PROVING + GUESSING), ("putfield", PROVING)):
     for client in clients:

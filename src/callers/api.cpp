@@ -46,6 +46,20 @@ bool is_placeholder(const ClassFile& c, const Method& m) {
   return false;
 }
 
+/// The constructor is for subclasses, since the class has a public way to build its first object.
+bool is_for_subclasses(const ClassFile& c, const Method& m) {
+  const auto is_public_producer = [&](const Method& other) {
+    const auto& result = other.type->returns;
+    return other.flags.is_public() && !other.flags.is_synthetic() &&
+           (other.name == "<init>" || (other.flags.is_static() && result && !result->is_array() &&
+                                       result->class_name == c.name)) &&
+           std::ranges::count(other.type->parameters, c.name, &classfile::FieldType::class_name) ==
+               0;
+  };
+  return m.name == "<init>" && m.flags.is_protected() &&
+         std::ranges::any_of(c.methods, is_public_producer);
+}
+
 /// Lower is better: the type itself, by its own class, from few and simple arguments.
 auto rank_of(const Producer& p, const std::string& type) {
   std::size_t cost = 0;
@@ -138,6 +152,7 @@ bool Api::is_open(const ClassFile& c, const Method& m, std::string_view package)
       m.name.find('$') != std::string_view::npos || !is_named(c.name, package))
     return false;
   if (m.flags.is_public() && is_public(c)) return true;
+  if (access_ == Access::outermost && is_for_subclasses(c, m)) return false;
   return access_ != Access::public_only && package_of(c.name) == package && !inner_.contains(&m);
 }
 
@@ -174,11 +189,12 @@ void Api::find_inner_methods() {
 }
 
 /// The public methods of a class that is not public hide only its own helpers, since its package may use all else.
-/// The methods that check contracts are public too, but are not its own.
+/// The methods that check contracts are public too, but are not its own. toString only shows what its package can ask for.
 void Api::find_helpers_of(const ClassFile& c) {
   std::vector<analysis::Point> outer;
   for (const Method& m : c.methods)
-    if (m.flags.is_public() && m.name != "main" && m.name.find('$') == std::string_view::npos)
+    if (m.flags.is_public() && m.name != "main" && m.name != "toString" &&
+        m.name.find('$') == std::string_view::npos)
       std::ranges::copy(analysis::points_of(place(c, m)), std::back_inserter(outer));
   const auto is_helper = [&](const analysis::Target& target) {
     return target.to.owner->file == &c && !target.to.method->flags.is_public() &&

@@ -14,20 +14,28 @@ bool is_iterator(classfile::Hierarchy& classes, const std::string& name) {
                            classes.is_below(name, "java/util/Enumeration"));
 }
 
-IteratorCall iterator_call(const classfile::Method& m) {
-  if (m.type->parameters.size() == 1 && m.name == "set") return IteratorCall::replaces;
-  if (m.type->parameters.size() == 1 && m.name == "add") return IteratorCall::inserts;
-  const IteratorCall rest = m.name.starts_with("has") || !ends_iteration(m.name)
-                                ? IteratorCall::query
-                                : IteratorCall::other;
-  if (!m.type->parameters.empty()) return rest;
-  if (m.name == "remove") return IteratorCall::removes;
-  if (m.name == "previous") return IteratorCall::retreats;
-  if (analysis::is_among(m.name, "next nextInt nextLong nextDouble nextElement"))
+IteratorCall iterator_call(std::string_view name, std::string_view descriptor) {
+  if (!descriptor.starts_with('(')) return IteratorCall::query;
+  const IteratorCall rest =
+      name.starts_with("has") || !ends_iteration(name) ? IteratorCall::query : IteratorCall::other;
+  if (!descriptor.starts_with("()")) {
+    if (name != "set" && name != "add") return rest;
+    const auto type = classfile::parse_method_descriptor(descriptor);
+    if (!type || type->parameters.size() != 1) return rest;
+    return name == "set" ? IteratorCall::replaces : IteratorCall::inserts;
+  }
+  if (name == "remove") return IteratorCall::removes;
+  if (name == "previous") return IteratorCall::retreats;
+  if (analysis::is_among(name, "next nextInt nextLong nextDouble nextElement"))
     return IteratorCall::advances;
-  if (m.descriptor == "()Z" && analysis::is_among(m.name, "hasNext hasMoreElements"))
+  if (descriptor == "()Z" && analysis::is_among(name, "hasNext hasMoreElements"))
     return IteratorCall::tests_next;
-  return m.descriptor == "()Z" && m.name == "hasPrevious" ? IteratorCall::tests_previous : rest;
+  return descriptor == "()Z" && name == "hasPrevious" ? IteratorCall::tests_previous : rest;
+}
+
+bool IteratorUse::continues_loop(IteratorCall call) const {
+  if (call == IteratorCall::removes) return loop == Loop::at_element;
+  return loop != Loop::left && (call == IteratorCall::tests_next || call == IteratorCall::advances);
 }
 
 bool IteratorUse::allows(IteratorCall call) const {
@@ -37,11 +45,15 @@ bool IteratorUse::allows(IteratorCall call) const {
 
 IteratorUse IteratorUse::after(IteratorCall call, End end) const {
   IteratorUse next = *this;
+  if (continues_loop(call) && !end.throws)
+    next.loop = call == IteratorCall::advances ? Loop::at_element : Loop::before_element;
+  else if (call != IteratorCall::query || end.writes)
+    next.loop = Loop::left;
   switch (call) {
     case IteratorCall::query: break;
     case IteratorCall::tests_next: next.has_next = end.may_be_true; break;
     case IteratorCall::tests_previous: next.has_previous = end.may_be_true; break;
-    case IteratorCall::advances: return {};
+    case IteratorCall::advances: return {.loop = next.loop};
     case IteratorCall::retreats: return {.has_retreated = true};
     case IteratorCall::replaces: next.element = std::min(element, Element::replaced); break;
     case IteratorCall::removes:
@@ -61,9 +73,9 @@ bool ends_iteration(std::string_view method) {
   return !is_listed(method, analysis::JdkMethod::reads);
 }
 
-std::string_view test_before(const classfile::Method& m) {
-  if (m.name == "previous") return "hasPrevious";
-  return m.name == "nextElement" ? "hasMoreElements" : "hasNext";
+std::string_view test_before(std::string_view move) {
+  if (move == "previous") return "hasPrevious";
+  return move == "nextElement" ? "hasMoreElements" : "hasNext";
 }
 
 bool is_plain_setter(const classfile::ClassFile& c, const classfile::Method& m) {

@@ -19,7 +19,16 @@ std::optional<Refusal> refusal_of(const Throw& t) {
   if (t.by == Throw::By::jdk && t.only_passes_on &&
       (is("/UnsupportedOperationException") || (lacks_element && t.is_structure_empty)))
     return Refusal::no_element;
-  return t.is_documented ? std::optional(Refusal::declared) : std::nullopt;
+  if (t.is_documented) return Refusal::declared;
+  if (t.by == Throw::By::jdk && lacks_element && t.is_guarded) return Refusal::no_element;
+  return {};
+}
+
+std::optional<bool> guarding_answer(Answers where_it_throws, Answers where_it_returns) {
+  const bool is_separated = where_it_throws.yes != where_it_throws.no &&
+                            where_it_returns.yes != where_it_returns.no &&
+                            where_it_throws.yes != where_it_returns.yes;
+  return is_separated ? std::optional(where_it_returns.yes) : std::nullopt;
 }
 
 std::string_view word(Refusal refusal) {

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include <heapsum/cage/temporary_folder.hpp>
+#include <heapsum/callers/entries.hpp>
 
 #include <heapsum/calls/solved.hpp>
 
@@ -18,18 +19,19 @@ std::string goal_of(const Entry& entry) { return entry.owner + "." + entry.metho
 
 std::vector<Entry> entries_of(callers::Api& api, const std::string& of_class) {
   std::vector<Entry> all;
-  const std::string package = callers::package_of(of_class);
-  for (const classfile::ClassFile* c : api.nest(of_class)) {
-    std::set<std::string> seen;
-    for (const auto& [owner, m] : api.methods(*c)) {
-      const std::string method = std::string(m->name).append(m->descriptor);
-      const bool is_member = owner == c || (!m->flags.is_static() && m->name != "<init>");
-      if (seen.insert(method).second && is_member && m->code && api.is_named(c->name, package) &&
-          api.is_open(*owner, *m, package))
-        all.push_back({std::string(c->name), method});
-    }
-  }
+  for (const classfile::ClassFile* c : api.nest(of_class))
+    for (const callers::Entry& entry : callers::entries_of(api, *c))
+      if (entry.role != callers::Entry::Role::helper && entry.method->code)
+        all.push_back({std::string(c->name), entry.signature()});
   return all;
+}
+
+Sequence sequence_of(Entry entry, DriverWish wish, const drivers::Driver& driver) {
+  return {.entry = std::move(entry),
+          .wish = std::move(wish),
+          .driver = driver,
+          .statements = driver.statements(driver.given),
+          .calls = driver.calls(driver.given)};
 }
 
 Pool::Pool(callers::Api& api, const programs::JavaPlace& place, jvm::Trust trust)
@@ -137,8 +139,7 @@ task::Work Pool::solve(DriverWish wish, task::Work work, const cage::Patience& p
 std::optional<Sequence> Pool::sequence_of(const DriverWish& wish) const {
   const auto driver = drivers_.make(wish);
   if (!driver) return {};
-  return Sequence{
-      {wish.owner, wish.method}, wish, driver.value(), driver.value().statements(wish.given)};
+  return calls::sequence_of({wish.owner, wish.method}, wish, driver.value());
 }
 
 /// Each pair of outcomes gets a few sequences, so that a frequent difference hides no other. So do the runs that only leave other

@@ -43,7 +43,7 @@ bool prepares(const Reading& reading) {
   const char kind = reading.seen.kind;
   if (kind == Reading::kEntered || kind == Reading::kOrdered || kind == Reading::kUnordered)
     return false;
-  return kind == Reading::kDeclared || reading.expression.find("iterator_") != std::string::npos;
+  return kind == Reading::kDeclared || reading.uses_iterator;
 }
 
 std::vector<ReadingPair> paired_readings(const jvm::TestRun& first, const jvm::TestRun& second) {

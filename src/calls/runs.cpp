@@ -76,6 +76,28 @@ std::optional<std::string> literal_of(const Seen& seen) {
   return java::literal(java::Primitive{type->kind, seen.value.bits}, java::Style::test);
 }
 
+std::size_t statements_run(const Sequence& sequence, const jvm::TestRun& run) {
+  std::size_t n = 0;
+  for (std::size_t results = 0; n < sequence.statements.size() && results <= run.seen.size(); ++n)
+    if (sequence.statements[n].role != drivers::Role::setup) ++results;
+  return n;
+}
+
+callers::Calls calls_in(const Sequence& sequence, std::size_t statements, const jvm::TestRun& run) {
+  callers::Calls all = sequence.calls;
+  std::erase_if(all, [&](const callers::Call& call) { return call.statement >= statements; });
+  std::size_t result = 0;
+  for (std::size_t n = 0; n < statements && result < run.seen.size(); ++n) {
+    if (sequence.statements[n].role == drivers::Role::setup) continue;
+    const Seen& seen = run.seen[result++];
+    // The last call of a statement gives its value.
+    const auto own = std::ranges::equal_range(all, n, {}, &callers::Call::statement);
+    if (!own.empty() && seen.kind == 'Z' && seen.value.bits != 0)
+      own.back().outcome = callers::Call::Outcome::returns_true;
+  }
+  return all;
+}
+
 Runs Pool::run(const std::vector<Sequence>& all, const cage::Patience& patience) {
   fuzzer_.reset(place_.class_path, class_);
   Runs runs(all.size());

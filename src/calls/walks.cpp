@@ -97,6 +97,7 @@ std::vector<drivers::JavaStatement> statements_of(const std::vector<jvm::Walk::C
 Sequence sequence_of(const jvm::Walk& walk) {
   return {.entry = entry_of(walk.calls[walk.focus]),
           .statements = statements_of(walk.calls),
+          .calls = walk.as_data,
           .walk = walk};
 }
 

@@ -138,7 +138,12 @@ bool Search::is_confirmed(const Move& last, OtherVersion::Caller caller) {
       repeated(states_.start_in(*frontier_[0].form, frontier_[0].facts), moves,
                world_.work() + kWorkOfRepeating);
   const auto values = exact ? values_of(world_, *exact) : std::nullopt;
-  return values && request_.other->differs(calls_of(moves, surface_, *values), caller);
+  if (!values) return false;
+  const std::vector<drivers::TracedCall> calls = calls_of(moves, surface_, *values);
+  // The exact run has inserted each test that the calls omit.
+  const callers::Caller careful{.rules = {callers::Rule::iterators}};
+  return !callers::breach(surface_.api(), drivers::calls_of(calls), careful) &&
+         request_.other->differs(calls, caller);
 }
 
 std::optional<Run> Search::repeated(const Start& start, std::span<const Move* const> moves,

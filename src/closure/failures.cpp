@@ -40,6 +40,11 @@ bool uses_owner(const Failures::Moves& moves, const Surface& surface) {
   });
 }
 
+bool has_values(const drivers::TracedCall& call) {
+  using Operand = drivers::TracedCall::Operand;
+  return std::ranges::count(call.operands, Operand::Kind::any, &Operand::kind) > 0;
+}
+
 bool has_elements(const std::vector<drivers::TracedCall>& calls) {
   return std::ranges::any_of(calls, [](const drivers::TracedCall& call) {
     return std::ranges::count(call.callee.operands, kElement, class_in) > 0;
@@ -58,7 +63,9 @@ std::optional<Blame> Failures::add(report::Cause& cause, const Moves& moves,
   const std::size_t first = call.member->callable.has_receiver() ? 1 : 0;
   for (std::size_t n = first; n < call.operands.size(); ++n)
     if (call.operands[n].has_null()) cause.null_arguments.push_back(n - first);
-  const Reached found{call.member->method, site_of(cause)};
+  const Reached found{.method = call.member->method,
+                      .site = site_of(cause),
+                      .is_of_plain_loop = cause.is_of_plain_loop};
   if (!is_wanted(found.method) && !request_.suspects.contains(found.site) &&
       !request_.known.contains(found.site))
     return {};
@@ -75,23 +82,26 @@ std::optional<Blame> Failures::add(report::Cause& cause, const Moves& moves,
 }
 
 void Failures::add_refusal(const report::Cause& cause, callers::Refusal ground, const Moves& moves,
-                           const Surface& surface) {
+                           const Surface& surface, const std::function<bool()>& stores_element) {
+  if (!request_.example) return;
   const std::string method = moves.back()->member->shown();
-  const auto [at, is_new] = refused_.try_emplace(
-      {drivers::short_name(cause.thrown), method.substr(0, method.find('(')), ground});
-  if (is_new && ground != callers::Refusal::own_throw)
-    at->second = {site_of(cause), calls_of(moves, surface)};
+  Refused& known = refused_[{site_of(cause), method.substr(0, method.find('(')), ground}];
+  if (known.moves == 0 || moves.size() < known.moves)
+    known = {calls_of(moves, surface), moves.size(), stores_element()};
 }
 
 /// Without values, the names of the members still tell the reader how to get there.
-std::string Failures::shown_calls(const Refused& refused) {
+std::string Failures::shown_calls(const Refused& refused, const Site& site) {
   using enum drivers::ElementClass;
   for (const drivers::ElementClass elements : {integer, string}) {
     const auto driver = work_ > request_.most_work / 2
                             ? std::nullopt
                             : drivers::trace_driver(api_, request_.owner, refused.calls, elements);
     if (!driver) break;
-    const Replayed found = request_.example(*driver, refused.site);
+    // Without a value to choose, no solver is needed.
+    if (std::ranges::none_of(refused.calls, has_values))
+      return fmt::format("{}", fmt::join(driver->java({}, drivers::Notation::calls), "; "));
+    const Replayed found = request_.example(*driver, site);
     work_ += found.work;
     if (found.defect) return fmt::format("{}", fmt::join(found.defect->made_by, "; "));
     if (!has_elements(refused.calls)) break;
@@ -136,6 +146,7 @@ void Failures::note(Reached found, const Moves& moves, const Surface& surface) {
     return;
   if (!std::has_single_bit(++at->states) || at->states > kLastReplayed) return;
   at->reached.passes_nodes = passes_nodes(moves, surface);
+  at->reached.is_of_plain_loop = found.is_of_plain_loop;
   replay(at->reached, calls_of(moves, surface));
 }
 
@@ -143,8 +154,9 @@ Blame Failures::blame_of(const report::Cause& cause) {
   Calls calls;
   for (const report::Cause::Frame& frame : cause.stack)
     calls.emplace(Line{frame.owner, frame.line}, frame.instruction);
-  const auto [at, is_new] = blames_.try_emplace(
-      {site_of(cause), std::move(calls), cause.is_by_throw, cause.null_arguments});
+  const auto [at, is_new] =
+      blames_.try_emplace({site_of(cause), std::move(calls), cause.is_by_throw,
+                           cause.is_of_plain_loop, cause.null_arguments});
   if (is_new) at->second = request_.blame(cause);
   return at->second;
 }
@@ -155,7 +167,7 @@ void Failures::replay(Reached& failure, const std::vector<drivers::TracedCall>& 
     if (work_ > request_.most_work / 2) return;
     const auto driver = drivers::trace_driver(api_, request_.owner, calls, elements);
     if (!driver) return;
-    Replayed replayed = request_.replay(*driver, failure.site, calls.back().callee);
+    Replayed replayed = request_.replay(*driver, failure, calls.back().callee);
     work_ += replayed.work;
     failure.confirmed = std::move(replayed.defect);
     if (failure.confirmed || !has_elements(calls)) break;
@@ -173,14 +185,13 @@ void Failures::tell(Evidence& evidence) {
   evidence.refusals = refusals_;
   const bool may_pass = std::ranges::count(evidence.obstacles, nullptr, &Obstacle::only_for) == 0;
   for (const auto& [key, refused] : refused_) {
-    const std::string &exception = std::get<0>(key), &method = std::get<1>(key);
-    const callers::Refusal ground = std::get<2>(key);
+    const Site& site = std::get<Site>(key);
+    const std::string& method = std::get<std::string>(key);
     const auto is_it = [&](const std::string& name) { return name.starts_with(method + "("); };
-    if (request_.example && !may_pass && std::ranges::any_of(evidence.covered.members, is_it))
-      evidence.refused.insert({exception, method, std::string(word(ground)), ""});
-    if (request_.example && may_pass)
-      evidence.refused.insert({exception, method, std::string(word(ground)),
-                               refused.calls.empty() ? "" : shown_calls(refused)});
+    if (may_pass || std::ranges::any_of(evidence.covered.members, is_it))
+      evidence.refused.insert({drivers::short_name(site.thrown), method,
+                               std::string(word(std::get<callers::Refusal>(key))),
+                               shown_calls(refused, site), refused.follows_store});
   }
   evidence.work += work_;
 }

@@ -20,8 +20,9 @@ class Failures {
   using Moves = std::vector<const Move*>;
   /// Completes the cause. Returns nothing if the label makes it a suspected bug.
   std::optional<Blame> add(report::Cause& cause, const Moves& moves, const Surface& surface);
+  /// `stores_element` says whether the earlier moves do.
   void add_refusal(const report::Cause& cause, callers::Refusal ground, const Moves& moves,
-                   const Surface& surface);
+                   const Surface& surface, const std::function<bool()>& stores_element);
   void add_endless(const Moves& moves, const Surface& surface);
   /// The last move calls an invariant.
   void add_broken(const Moves& moves, const Surface& surface);
@@ -43,11 +44,12 @@ class Failures {
   };
 
   struct Refused {
-    Site site{};
-    std::vector<drivers::TracedCall> calls{};  // the first that were found
+    std::vector<drivers::TracedCall> calls{};
+    std::size_t moves = 0;  // the fewest that were found
+    bool follows_store = false;
   };
 
-  std::string shown_calls(const Refused& refused);
+  std::string shown_calls(const Refused& refused, const Site& site);
   void note(Reached found, const Moves& moves, const Surface& surface);
   [[nodiscard]] bool is_wanted(const classfile::Method* method) const {
     return request_.methods.empty() || request_.methods.contains(method);
@@ -59,9 +61,9 @@ class Failures {
   const Request& request_;
   std::set<Site> open_, refusals_{};
   std::vector<Tried> all_{};
-  std::map<std::tuple<Site, Calls, bool, std::vector<std::size_t>>, Blame> blames_{};
-  std::map<std::tuple<std::string, std::string, callers::Refusal>, Refused>
-      refused_{};  // by exception and method
+  std::map<std::tuple<Site, Calls, bool, bool, std::vector<std::size_t>>, Blame> blames_{};
+  std::map<std::tuple<Site, std::string, callers::Refusal>, Refused>
+      refused_{};  // the string is the called method
   task::Work work_ = 0;
   bool has_bug_ = false;
 };

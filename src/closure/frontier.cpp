@@ -115,13 +115,14 @@ std::vector<TracedCall> calls_of(const std::vector<const Move*>& moves, const Su
   for (const Move* move : moves) {
     std::vector<Operand> operands, kept;
     std::ranges::transform(move->operands, std::back_inserter(operands), operand);
-    if (move->test != nullptr && (move->writes || move == moves.back())) {
+    if (move->test != nullptr && !move->omits_test && (move->writes || move == moves.back())) {
       writers.insert(calls.size());
-      calls.push_back({move->test->callable, operands});
+      calls.push_back({.callee = move->test->callable, .operands = operands, .is_true = true});
     }
     if (const Member* m = move->member) {
       if (move->writes || move->says_yes) writers.insert(calls.size());
-      calls.push_back({m->callable, operands, move->throws, !m->invariant.empty()});
+      calls.push_back({m->callable, operands, move->throws, !m->invariant.empty(), move->says_yes,
+                       move->writes});
     }
     std::ranges::transform(move->kept, std::back_inserter(kept), operand);
     held = std::move(kept);

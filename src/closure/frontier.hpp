@@ -42,14 +42,22 @@ struct Move {
   bool throws = false, writes = true;
   bool is_known_to_write = true;  // in a pair, the caller knows only what the old version does
   std::vector<From> kept{};
-  bool breaks_protocol = false;  // of an iterator
-  bool says_yes = false;         // it is the test of an iterator
-  bool writes_in_query = false;  // while the caller keeps an iterator
-  const Member* test = nullptr;  // of an iterator; it has just returned true
+  bool breaks_protocol = false;    // of an iterator
+  bool says_yes = false;           // it is the test of an iterator
+  bool writes_in_query = false;    // while the caller keeps an iterator
+  const Member* test = nullptr;    // of an iterator; it has just returned true
+  bool omits_test = false;         // that test would return true, and the caller does not make it
+  const Member* source = nullptr;  // that has returned the detached handle after this move
   std::uint8_t careless_steps = 0,
                nulls = 0;  // the moves since the first careless one, and those with null
   bool is_plain = false;   // all calls up to this one are of plain members, on one instance
 };
+
+inline bool is_on_handle(const Move& move) {
+  return std::ranges::any_of(move.operands, [](From from) {
+    return from.kind == From::Kind::held && from.index == kHandle;
+  });
+}
 
 class Frontier {
  public:

@@ -2,7 +2,6 @@
 // The successors of a state: the calls that a caller can make in it, and the objects that the caller can keep.
 #include "numbers.hpp"
 #include "search.hpp"
-#include "throws.hpp"
 
 #include <heapsum/drivers/sequence_driver.hpp>
 
@@ -20,10 +19,12 @@ constexpr std::uint32_t kRankWithoutNull = 3;
 
 bool passes_null(const Move& move) { return std::ranges::any_of(move.operands, &From::has_null); }
 
-bool is_on_handle(const Move& move) {
-  return std::ranges::any_of(move.operands, [](From from) {
-    return from.kind == From::Kind::held && from.index == kHandle;
-  });
+/// Returns the run before a test, restricted to the values for which that test takes its path.
+Run with_knowledge_of(const Run& asked, Run before) {
+  before.config.path = asked.config.path;
+  before.relations = asked.relations;
+  before.symbols = asked.symbols;
+  return before;
 }
 
 }  // namespace
@@ -124,13 +125,16 @@ void Search::call(Move move) {
   const Member& m = *move.member;
   move.conduct = std::max(from.by.conduct, operands_.conduct(m, move.operands));
   const Member* test = surface_.test_before(m);
+  const callers::IteratorUse use =
+      is_on_handle(move) ? from.facts.iterator : callers::IteratorUse();
   if (test != nullptr) {
     Move careful = move;
     careful.test = test;
     make(careful);
+    // Leaving out a test that writes nothing makes no difference.
+    careful.omits_test = writing_tests_.contains(test) && !use.allows(m.protocol);
+    if (careful.omits_test) make(careful);
   }
-  const callers::IteratorUse use =
-      is_on_handle(move) ? from.facts.iterator : callers::IteratorUse();
   move.breaks_protocol = !use.allows(m.protocol) && (test != nullptr || !is_move(m.protocol));
   if (move.breaks_protocol) move.conduct = Conduct::careless;
   has_iterators_ |= move.breaks_protocol;
@@ -166,11 +170,20 @@ std::vector<Run> Search::ends_of(const Move& move, const Start& start) {
     if (!holds.is_constant()) assume(world_, asked, holds);
     return true;
   };
-  for (Run& asked : operands_.call(*move.test, move.operands, start))
-    if (!asked.obstacle && goes_on(asked, asked.config.outcome()) &&
-        (!surface_.is_pair() || goes_on(asked, asked.pair.new_end)))
-      std::ranges::move(operands_.call(*move.member, move.operands, {std::move(asked), start.held}),
-                        std::back_inserter(ends));
+  for (Run& asked : operands_.call(*move.test, move.operands, start)) {
+    if (asked.obstacle || !goes_on(asked, asked.config.outcome()) ||
+        (surface_.is_pair() && !goes_on(asked, asked.pair.new_end)))
+      continue;
+    const bool writes = has_written(start.run.config.heap, asked.config.heap);
+    if (writes) writing_tests_.insert(move.test);
+    // If the test has drawn a value, the move would draw another, and nothing says what the test would have returned.
+    if (move.omits_test &&
+        (!writes || asked.has_free_result || asked.elements.size() != start.run.elements.size()))
+      continue;
+    Run next = move.omits_test ? with_knowledge_of(asked, start.run) : std::move(asked);
+    std::ranges::move(operands_.call(*move.member, move.operands, {std::move(next), start.held}),
+                      std::back_inserter(ends));
+  }
   return ends;
 }
 
@@ -223,9 +236,8 @@ void Search::go_on(Run& run, Move move) {
   has_nulls_ |= run.has_null_result;
   if (surface_.is_pair()) {
     if (!compare_versions(run, move)) return;
-  } else if (move.throws && frontier_[move.state].by.conduct != Conduct::careless &&
-             !move.breaks_protocol && !run.has_null_result && !move.member->is_excluded) {
-    note_throw(run, move);
+  } else if (is_judged(run, move)) {
+    note_end(run, move);
   }
   if (!move.throws) only_throwing_[move.member].clear();
   move.writes = has_written(start_.run.config.heap, run.config.heap);
@@ -289,47 +301,6 @@ Location Search::kept_result(const Run& run, const Move& move) {
   return is_kept && !is_only_read(run, result, Reach::attached) ? result : Location();
 }
 
-void Search::note_throw(const Run& run, const Move& move) {
-  report::Cause cause = paths_.cause_of(run);
-  const Failures::Moves moves = frontier_.moves_to(move);
-  const auto blame = shared_.failures.add(cause, moves, surface_);
-  if (!blame || !surface_.is_trusting()) return;
-  if (operands_.has_forbidden_null(*move.member, move.operands)) {
-    has_nulls_ = true;
-    return;
-  }
-  const std::string thrown = drivers::short_name(cause.thrown);
-  callers::Throw seen = throw_of(world_, start_, run, move, cause, *blame);
-  // A class may say so if its queries reorder it.
-  if (move.test != nullptr && thrown == "ConcurrentModificationException" &&
-      std::ranges::any_of(moves, &Move::writes_in_query))
-    seen.is_of_careful_iteration = false;
-  const auto ground = callers::refusal_of(seen);
-  if (ground)
-    shared_.failures.add_refusal(cause, *ground, moves, surface_);
-  else
-    note(*move.member,
-         {Rule::failures_are_confirmed,
-          {},
-          !seen.is_of_careful_iteration ? fmt::format("throws {} without a bad argument", thrown)
-          : is_move(move.member->protocol)
-              ? fmt::format("throws {} after {} returned true", thrown,
-                            callers::test_before(*move.member->method))
-              : fmt::format("gets a {} from its own iterator", thrown)});
-  const IteratorCall call = move.member->protocol;
-  if (needs_element(call) && is_on_handle(move) &&
-      frontier_[move.state].facts.iterator.element == callers::IteratorUse::Element::yielded &&
-      thrown == "IllegalStateException" && !blame->is_ignored)
-    unless_returning_.emplace(move.member, "throws IllegalStateException although it follows next");
-  if (ground && ground != callers::Refusal::declared && seen.by == callers::Throw::By::jdk &&
-      seen.has_frame_of_program && thrown == "UnsupportedOperationException")
-    unless_returning_.emplace(move.member,
-                              "gets UnsupportedOperationException in only some states");
-  if (cause.stack.size() > 1 && move.conduct == Conduct::ordinary && !blame->is_ignored &&
-      thrown != "UnsupportedOperationException")
-    only_throwing_.emplace(move.member, thrown);
-}
-
 bool Search::hand_out(const Run& run, const Move& move, Location object) {
   const ClassFacts& of = world_.facts(run.config.heap[object].of);
   if (move.throws || of.is_lambda || (of.is_jdks && !(of.is_iterator && surface_.is_trusting()))) {
@@ -386,6 +357,7 @@ Held Search::add(const Run& run, Move move, Held roots, Location result) {
   Held held = std::move(state.held);
   follow_iterators(run, held, result, move, state.facts);
   const Move& before = frontier_[move.state].by;
+  move.source = held[kHandle] == result ? move.member : before.source;
   if (move.conduct == Conduct::careless) {
     move.careless_steps = static_cast<std::uint8_t>(before.careless_steps + 1);
     move.nulls = static_cast<std::uint8_t>(before.nulls + (passes_null(move) ? 1 : 0));
@@ -432,6 +404,7 @@ void Search::follow_iterators(const Run& run, const Held& held, Location result,
     if (n == kHandle) facts.iterator = use_after(move, l, result);
     if (move.member == nullptr || is_operand || l == result || !move.is_known_to_write) continue;
     move.writes_in_query = true;
+    facts.iterator.loop = callers::IteratorUse::Loop::left;
     if (callers::ends_iteration(move.member->callable.name.name)) {
       move.conduct = Conduct::careless;
       has_iterators_ = true;
@@ -440,7 +413,10 @@ void Search::follow_iterators(const Run& run, const Held& held, Location result,
 }
 
 callers::IteratorUse Search::use_after(const Move& move, Location handle, Location result) const {
-  if (handle == result) return callers::IteratorUse::of_new_iterator();
+  if (handle == result)
+    return move.member->callable.has_receiver()
+               ? callers::IteratorUse::of_new_iterator()
+               : callers::IteratorUse{callers::IteratorUse::Element::none};
   if (handle != start_.held[kHandle]) return {};
   const callers::IteratorUse before = frontier_[move.state].facts.iterator;
   if (move.member == nullptr || !is_on_handle(move)) return before;

@@ -247,6 +247,7 @@ bool OpaqueSteps::on_chance(Run& run, const syntax::Method& m, Meaning meaning,
   if (world_.surface().is_pair() && world_.surface().takes_generator())
     return refuse(run, Rule::held_objects_are_state, "draws a number from", on);
   guard::Terms& terms = world_.terms();
+  run.has_free_result = true;
   if (!m.result.resolved.is_number()) return finish_step(run, run.any_truth(terms));
   has_random_numbers_ = true;
   const NumberTerm any = run.any_number(terms, semantics::number_type(m.result.resolved.kind));

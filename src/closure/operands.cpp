@@ -239,6 +239,7 @@ std::vector<Operands::Prepared> Operands::prepared(ExprId item, const std::vecto
   std::vector<Prepared> all;
   all.push_back({start.run});
   all[0].run.pair = {.twins = start.run.pair.twins, .drawn = start.run.pair.drawn};
+  all[0].run.has_free_result = false;
   all[0].run.is_unbounded = std::ranges::all_of(operands, [](From from) {
     return from.kind == From::Kind::any || from.kind == From::Kind::null;
   });

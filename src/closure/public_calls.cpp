@@ -119,7 +119,8 @@ const Member* Surface::test_before(const Member& m) const {
   if (!callers::is_move(m.protocol)) return nullptr;
   const auto test = std::ranges::find_if(members_, [&](const Member& other) {
     return other.receiver == m.receiver && other.callable.name.descriptor == "()Z" &&
-           other.callable.name.name == callers::test_before(*m.method) && other.invariant.empty();
+           other.callable.name.name == callers::test_before(m.method->name) &&
+           other.invariant.empty();
   });
   return test == members_.end() ? nullptr : &*test;
 }

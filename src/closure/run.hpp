@@ -101,6 +101,7 @@ struct Run {
   Location stranger{};  // the argument of equals that stands for all foreign objects
   std::map<Location, Text> texts{};
   bool is_unbounded = false;             // the call has no operand that the bounds limit
+  bool has_free_result = false;          // a callback or a Random has returned any value
   bool has_null_result = false;          // of a callback
   std::vector<ExprId> new_writes{};      // that have led to no state within the bound yet
   std::map<Location, Value> shuffled{};  // hash tables, with their counts of changes at that time

@@ -81,6 +81,7 @@ Evidence Search::explore() {
   std::erase_if(found_.obstacles,
                 [](const Obstacle& o) { return o.rule == Rule::failures_are_confirmed; });
   unless_returning_.clear();
+  guards_ = {};
   called_.clear();
   for (const auto& [of, name] : shared_.counters) found_.counters.insert(name);
   called_plainly_.clear();
@@ -109,6 +110,7 @@ Evidence Search::explore() {
       continue;
     }
     // The lower bound holds, but it must not hide a state that may fail or differ.
+    std::ranges::move(guards_.found(surface_).obstacles, std::back_inserter(ended.obstacles));
     if (surface_.is_trusting())
       std::ranges::copy_if(
           found_.obstacles, std::back_inserter(ended.obstacles),
@@ -197,8 +199,14 @@ Evidence Search::so_far() {
 }
 
 std::vector<Obstacle> Search::obstacles_of_throws() const {
-  std::vector<Obstacle> all;
+  std::vector<Obstacle> all = guards_.found(surface_).obstacles;
   for (const Member& m : surface_.members()) {
+    if (std::ranges::any_of(not_removing_, [&](const auto& use) {
+          return use.first == &m && removing_.contains(use);
+        }))
+      all.push_back({Rule::failures_are_confirmed, m.shown(),
+                     "throws UnsupportedOperationException in only some plain loops", nullptr,
+                     m.pattern});
     const auto at = only_throwing_.find(&m);
     if (at == only_throwing_.end() || !surface_.is_trusting()) continue;
     if (!at->second.empty())
@@ -243,12 +251,11 @@ void Search::add_grounds(Evidence& to) const {
   if (has_iterators_)
     to.trusted.insert(
         {"careful-iteration",
-         "next follows a true hasNext, and previous a true hasPrevious, with no write between them "
-         "but the iterator's add, set or remove, and with no call if the class is its own "
-         "iterator; "
-         "set and one remove follow either; and a write ends the use of other iterators, unless "
-         "its "
-         "method has the name of a query of the JDK, such as get"});
+         "next is called only where hasNext would be true or has just been, and previous "
+         "likewise; set and one remove follow either; and a write ends the use of other "
+         "iterators, unless its method has the name of a query of the JDK, such as get"});
+  if (const std::vector<std::string> facts = guards_.found(surface_).facts; !facts.empty())
+    to.trusted.insert({"guarded-calls", fmt::format("{}", fmt::join(facts, "; "))});
   if (const auto method = with_effects_in_assertion(surface_))
     to.trusted.insert({"assertions", fmt::format("assertions are enabled in {}, as with java -ea",
                                                  without_twins(*method))});

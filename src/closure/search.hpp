@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// One search on one surface. search.cpp has the fixpoint and its bounds, moves.cpp the successors of a state, covered.cpp
-// what holds although the class is open, and differences.cpp what a pair adds.
+// One search on one surface. search.cpp has the fixpoint and its bounds, moves.cpp the successors of a state, call_ends.cpp
+// the exceptions of its calls, covered.cpp what holds although the class is open, and differences.cpp what a pair adds.
 #pragma once
 
 #include "failures.hpp"
+#include "guards.hpp"
 #include "operands.hpp"
 #include "results.hpp"
 
@@ -81,7 +82,6 @@ class Search {
   void go_on(Run& run, Move move);
   /// Returns the object that the caller keeps after the call, or null.
   Location kept_result(const Run& run, const Move& move);
-  void note_throw(const Run& run, const Move& move);
   /// Returns whether the caller can keep the object and use it.
   bool hand_out(const Run& run, const Move& move, Location object);
   bool is_only_read(const Run& run, Location handle, Reach reach);
@@ -93,6 +93,14 @@ class Search {
                         Facts& facts);
   [[nodiscard]] callers::IteratorUse use_after(const Move& move, Location handle,
                                                Location result) const;
+
+  // call_ends.cpp
+  /// The failures of the move count.
+  [[nodiscard]] bool is_judged(const Run& run, const Move& move) const;
+  [[nodiscard]] bool continues_plain_loop(const Move& move) const;
+  void note_end(const Run& run, const Move& move);
+  void note_throw(const Run& run, const Move& move);
+  bool stores_element(const Failures::Moves& moves);
 
   // differences.cpp
   /// Returns false if the search does not go on from this end of a call.
@@ -124,6 +132,10 @@ class Search {
       only_throwing_{};  // what a callee throws; empty once the member has returned
   /// Exceptions by which a member may only say that it is never supported.
   std::map<const Member*, std::string> unless_returning_{};
+  /// The `remove` of an iterator with the member that has returned it, where it returns in a plain loop, and where it is unsupported.
+  std::set<std::pair<const Member*, const Member*>> removing_{}, not_removing_{};
+  std::set<const Member*> writing_tests_{};  // of iterators
+  Guards guards_{};
   std::set<std::string> inert_{}, bounded_{}, attached_{};  // classes
   std::set<const Member*> called_{}, called_plainly_{};
   std::uint32_t plain_nodes_ =

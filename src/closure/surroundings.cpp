@@ -103,6 +103,7 @@ bool OpaqueSteps::call_back(Run& run, const syntax::Method& m, std::span<const V
   };
   syntax::Type result = m.result.resolved;
   if (!function->type->returns) return returning(run, blank_of(result));
+  run.has_free_result = true;
   if (result.is_reference()) {
     result.of = class_of_result(m);
     if (!run.has_null_result) {

@@ -25,7 +25,9 @@ bool asks_has_next(const Member& m) {
   return m.method != nullptr && m.method->code &&
          std::ranges::any_of(m.method->code->instructions, [&](const classfile::Instruction& i) {
            return classfile::is_call(i.opcode) && i.opcode != classfile::Opcode::invokedynamic &&
-                  called(*m.owner, i).name == "hasNext";
+                  callers::iterator_call(called(*m.owner, i).name,
+                                         called(*m.owner, i).descriptor) ==
+                      IteratorCall::tests_next;
          });
 }
 
@@ -33,29 +35,16 @@ bool is_of_program(const report::Cause::Frame& frame) {
   return frame.is_users || !classfile::is_of_the_runtime(frame.owner);
 }
 
-Throw::By thrower_of(const report::Cause& cause) {
-  if (!cause.is_by_throw) return Throw::By::jvm;
-  const auto own = std::ranges::find_if(cause.stack, is_of_program);
-  if (own == cause.stack.end()) return Throw::By::jdk;
-  if (own == cause.stack.begin()) return Throw::By::program;
-  const report::Cause::Frame& callee = *std::prev(own);
-  const std::string_view name = lower::stem_of_name(callee.method);
-  const bool is_check =
-      callee.owner == "java/util/Objects"
-          ? name.starts_with("check") || !cause.null_arguments.empty()
-          : callee.owner.starts_with("java/util/Optional") && name == "orElseThrow";
-  return is_check ? Throw::By::program : Throw::By::jdk;
-}
-
 /// The caller has asked before it advanced, or a method of the structure iterates itself, and was not given its own receiver or a view.
 bool is_of_careful_iteration(const Surface& surface, const Move& call, const report::Cause& cause) {
   if (call.test != nullptr) return true;
   if (cause.stack.empty()) return false;
   const report::Cause::Frame& thrower = cause.stack.front();
-  const bool is_of_iterator =
-      cause.thrown == "java/util/ConcurrentModificationException" ||
-      (cause.thrown == "java/util/NoSuchElementException" &&
-       lower::stem_of_name(thrower.method) == "next" && asks_has_next(*call.member));
+  const bool is_of_iterator = cause.thrown == "java/util/ConcurrentModificationException" ||
+                              (cause.thrown == "java/util/NoSuchElementException" &&
+                               callers::iterator_call(lower::stem_of_name(thrower.method), "()") ==
+                                   IteratorCall::advances &&
+                               asks_has_next(*call.member));
   const auto is_no_second_instance = [](From from) {
     return from.kind == From::Kind::held && from.index != 1;
   };
@@ -72,7 +61,8 @@ bool only_passes_on(const Move& call, const report::Cause& cause) {
          std::ranges::none_of(m->code->instructions, is_branch);
 }
 
-/// An element is a node, or a value or an object of the program in a collection or an array. The fields of the root are settings.
+}  // namespace
+
 bool holds_element(World& world, const Run& run, Location root) {
   const Heap& heap = run.config.heap;
   bool holds = false;
@@ -97,14 +87,13 @@ bool holds_element(World& world, const Run& run, Location root) {
   return holds;
 }
 
-}  // namespace
-
 Throw throw_of(World& world, const Start& start, const Run& run, const Move& call,
                const report::Cause& cause, const Blame& blame) {
   Throw t{.thrown = cause.thrown,
-          .by = thrower_of(cause),
+          .by = blame.by,
           .has_frame_of_program = std::ranges::any_of(cause.stack, is_of_program),
-          .is_of_careful_iteration = is_of_careful_iteration(world.surface(), call, cause),
+          .is_of_careful_iteration =
+              cause.is_of_plain_loop || is_of_careful_iteration(world.surface(), call, cause),
           .only_passes_on = only_passes_on(call, cause),
           .is_documented = blame.is_documented,
           .is_ignored = blame.is_ignored};

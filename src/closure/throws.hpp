@@ -8,6 +8,9 @@
 
 namespace heapsum::closure {
 
+/// An element is a node, or a value or an object of the program in a collection or an array. The fields of the root are settings.
+bool holds_element(World& world, const Run& run, Location root);
+
 /// The run of the call began in `start`, and has thrown.
 callers::Throw throw_of(World& world, const Start& start, const Run& run, const Move& call,
                         const report::Cause& cause, const Blame& blame);

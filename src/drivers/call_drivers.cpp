@@ -138,6 +138,8 @@ class TracePlanner {
                           : *call;
       else if (p_.wish_.is_test && n + 1 == calls.size())
         add_tested(*call, calls);
+      else if (calls[n].is_true && !p_.wish_.is_test)
+        p_.builder_.add(Statement::Kind::condition, *call, 0, Role::tested);
       else if (used.contains(n) || calls[n].callee.is_field())
         results_[n] = p_.named(described_type(calls[n].callee.result), *call);
       else
@@ -254,6 +256,37 @@ bool Callable::has_receiver() const {
          opcode == Opcode::getfield;
 }
 
+callers::Calls calls_of(const std::vector<TracedCall>& trace) {
+  using Kind = callers::Operand::Kind;
+  callers::Calls all;
+  std::vector<callers::Operand> results;  // by traced call
+  for (const TracedCall& traced : trace) {
+    std::vector<callers::Operand> operands;
+    for (const auto& [kind, earlier, value] : traced.operands)
+      if (kind == TracedCall::Operand::Kind::result)
+        operands.push_back(results.at(earlier));
+      else
+        operands.push_back({kind == TracedCall::Operand::Kind::null ? Kind::null : Kind::literal});
+    if (traced.callee.is_container()) {
+      results.push_back({Kind::container, 0, std::move(operands)});
+      continue;
+    }
+    using enum callers::Call::Outcome;
+    const auto& [owner, name, descriptor] = traced.callee.name;
+    results.push_back({Kind::result, all.size()});
+    all.push_back({.owner = owner,
+                   .name = name,
+                   .descriptor = descriptor,
+                   .has_receiver = traced.callee.has_receiver(),
+                   .operands = std::move(operands),
+                   .outcome = traced.is_true ? returns_true : returns,
+                   .writes = traced.writes,
+                   .statement = all.size()});
+    if (traced.throws) all.back().outcome = throws;
+  }
+  return all;
+}
+
 std::vector<Callable> makers_of(Api& api, const classfile::ClassFile& c, const classfile::Method& m,
                                 std::size_t parameter) {
   constexpr std::size_t kMostElements = 2;
@@ -333,7 +366,8 @@ std::optional<Driver> driver_of_trace(Api& api, DriverWish wish,
                                       const std::vector<TracedCall>& calls, ElementClass elements) {
   std::string key = fmt::format("trace {} {} ", static_cast<int>(elements), wish.is_test);
   for (const TracedCall& call : calls) {
-    key += fmt::format("{}{}{}", key_of(call.callee), call.throws, call.is_asserted);
+    key +=
+        fmt::format("{}{}{}{}", key_of(call.callee), call.throws, call.is_asserted, call.is_true);
     for (const auto& [kind, earlier, value] : call.operands)
       key += fmt::format(" {}:{}:{}", static_cast<int>(kind), earlier, value);
   }

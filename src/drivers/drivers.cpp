@@ -35,6 +35,7 @@ std::string driver_class(const DriverWish& wish) {
                                 wish.is_repeated, wish.seed, static_cast<int>(wish.values));
   if (wish.is_test) all += fmt::format(" test {}", wish.has_null);
   if (wish.has_long_arrays) all += " long";
+  if (wish.is_careful) all += " careful";
   if (wish.law) all += fmt::format(" {} {}", name_of(*wish.law), wish.constant);
   for (const std::string& name : wish.excluded) all += " -" + name;
   for (const auto& [slot, draw] : wish.given) {
@@ -81,6 +82,20 @@ Result<Driver, std::string> Drivers::make(const DriverWish& wish) const {
     return Failure{std::string("the calls that build its input are too many for one method")};
   return Driver{std::make_shared<Script>(std::move(script).value()), *std::move(classes),
                 wish.given};
+}
+
+std::optional<callers::Breach> Drivers::breach(const callers::Calls& calls,
+                                               const callers::Caller& caller) const {
+  std::unique_lock lock(content_->planning);
+  callers::Caller unlocking = caller;
+  if (caller.would_be_true)
+    unlocking.would_be_true = [&](std::size_t move, const callers::Call& test) {
+      lock.unlock();
+      const bool is_true = caller.would_be_true(move, test);
+      lock.lock();
+      return is_true;
+    };
+  return callers::breach(content_->api, calls, unlocking);
 }
 
 void Drivers::install(const Driver& driver) const {

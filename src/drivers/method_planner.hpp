@@ -47,7 +47,6 @@ class MethodPlanner final : public Planner {
   void follow(const ValueType& type, const Expression& result, unsigned depth);
   bool follow_by(const Member& method, const ValueType& type, const Expression& result,
                  unsigned depth);
-  void require_element(const Object& iterator, const classfile::Method& m);
   /// Shows the objects first, and then calls their observers, which may change them.
   void observe_all(const std::optional<Object>& result, const Object& on, bool is_followed);
   /// The tested method writes a field of the class, of a supertype, or of a class that its fields refer to.

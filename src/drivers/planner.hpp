@@ -123,6 +123,14 @@ class Planner {
   std::vector<Member> collection_methods(const std::string& type);
   std::vector<Member> assignable_fields(const classfile::ClassFile& c);
 
+  // planner_iterators.cpp
+  /// Returns the methods that advance an iterator of this class.
+  std::vector<const classfile::Method*> moves_of(const std::string& iterator);
+  /// Adds the calls that must come before this method.
+  void require_element(const Object& iterator, const classfile::Method& m);
+  /// A loop has no room for such calls.
+  bool is_repeatable_step(const Object& object, const classfile::Method& m);
+
   // planner_values.cpp
   static ValueType instantiated(ValueType type);
   Value value(const ValueType& type, Effort effort);

@@ -264,10 +264,12 @@ void Planner::change(const Object& object, Effort effort) {
 
 bool Planner::add_step(const Object& object, const Member& step, Effort effort) {
   if (step.method == nullptr) return !wish_.is_repeated && assign_field(object, step, effort);
+  if (wish_.is_repeated && !is_repeatable_step(object, *step.method)) return false;
   is_in_loop_ = wish_.is_repeated;
   const Value made = call(step, object, effort);
   is_in_loop_ = false;
   if (!made) return false;
+  if (wish_.is_careful) require_element(object, *step.method);
   const auto& returns = step.method->type->returns;
   const std::string result(returns && !returns->is_array() ? returns->class_name : "");
   if (wish_.is_repeated)

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <heapsum/callers/protocol.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
 #include "method_planner.hpp"
@@ -114,7 +115,9 @@ std::vector<Planner::Member> MethodPlanner::hidden_methods(const ValueType& type
       type.name == classfile::kObject || !api_.is_named(type.name, package_))
     return {};
   std::set<std::string_view> names;
-  if (api_.hierarchy().is_below(type.name, "java/util/Iterator")) names = {"hasNext", "next"};
+  if (callers::is_iterator(api_.hierarchy(), type.name))
+    for (const Method* m : moves_of(type.name))
+      names.insert({m->name, callers::test_before(m->name)});
   for (const ClassFile* c : api_.nest(classfile::top_level(std::string(entry_.owner->name))))
     if (c != entry_.owner && !is_public(*c) && c->name != type.name &&
         api_.hierarchy().is_below(std::string(c->name), type.name))
@@ -136,8 +139,7 @@ std::vector<Planner::Member> MethodPlanner::hidden_methods(const ValueType& type
 /// Each call may be left out.
 void MethodPlanner::follow(const ValueType& type, const Expression& result, unsigned depth) {
   std::vector<Member> methods = hidden_methods(type);
-  const bool is_iterator = api_.hierarchy().is_below(type.name, "java/util/Iterator") ||
-                           api_.hierarchy().is_below(type.name, "java/util/Enumeration");
+  const bool is_iterator = callers::is_iterator(api_.hierarchy(), type.name);
   for (std::size_t n = 0; n < (is_iterator ? kCallsOnResult : 2) && !builder_.is_crowded(); ++n) {
     shuffle(methods, 0);
     std::vector<ScriptBuilder::Option> options{[] { return true; }};
@@ -169,18 +171,6 @@ bool MethodPlanner::follow_by(const Member& method, const ValueType& type, const
   else
     follow(next, add_result(next, *made), depth + 1);
   return true;
-}
-
-/// An iterator may fail in any way once it is exhausted. A test records how.
-void MethodPlanner::require_element(const Object& iterator, const Method& m) {
-  if (wish_.is_test || !m.type->parameters.empty()) return;
-  for (const auto& [name, test] : {std::pair("next", "hasNext"),
-                                   {"previous", "hasPrevious"},
-                                   {"nextElement", "hasMoreElements"}})
-    if (const auto place = api_.hierarchy().method(iterator.type, test, "()Z");
-        m.name == name && place && !place->method->flags.is_private())
-      builder_.add(Statement::Kind::condition,
-                   invocation({iterator.type, test, "()Z"}, iterator.value, {}));
 }
 
 Expression MethodPlanner::watched(const ValueType& type, Expression argument) {

@@ -38,38 +38,47 @@ std::size_t within(const jvm::Draw& draw, std::size_t least, std::size_t most) {
   return n < least ? most : std::min(n, most);
 }
 
+void add_chosen(const Block& block, const jvm::Draws& draws, std::vector<const Statement*>& to) {
+  for (const Statement& s : block)
+    if (s.kind == Statement::Kind::choice)
+      add_chosen(chosen_option(s, draws), draws, to);
+    else
+      to.push_back(&s);
+}
+
 class ChosenJava {
  public:
   ChosenJava(const Script& script, const jvm::Draws& draws, Notation notation, java::Style style)
       : script_(script), draws_(draws), notation_(notation), style_(style) {}
 
   std::vector<JavaStatement> lines() && {
-    add(script_.setup);
-    add(script_.last);
+    for (const Statement* s : chosen_statements(script_, draws_))
+      if (has_line(script_, *s))
+        add(*s);
+      else if (s->kind == Statement::Kind::assignment)
+        texts_[s->slot] = filled(s->value.text);
     return std::move(lines_);
   }
 
  private:
-  void add(const Block& block) {
-    for (const Statement& s : block) switch (s.kind) {
-        case Statement::Kind::assignment: assign(s); break;
-        case Statement::Kind::action: act(s); break;
-        case Statement::Kind::condition:
-          if (s.role == Role::tested) line(filled(s.value.text));
-          break;
-        case Statement::Kind::size: break;
-        case Statement::Kind::choice: add(chosen_option(s, draws_)); break;
-        case Statement::Kind::repetition:
-          line(fmt::format("for (int i = 1; i <= {}; i++) {}",
-                           within(draw_of(draws_, s.slot), 1, kMostRepeats), call(s.value.text)));
-          break;
-        case Statement::Kind::iteration:
-          if (s.role == Role::observer)
-            act(s);
-          else
-            line(fmt::format("for (int i = 0; i < {0} && {1}.hasNext(); i++) {1}.next()",
-                             kMostIterated, filled(s.value.text)));
-      }
+  void add(const Statement& s) {
+    switch (s.kind) {
+      case Statement::Kind::assignment: assign(s); break;
+      case Statement::Kind::action: act(s); break;
+      case Statement::Kind::condition: line(filled(s.value.text)); break;
+      case Statement::Kind::size:
+      case Statement::Kind::choice: break;
+      case Statement::Kind::repetition:
+        line(fmt::format("for (int i = 1; i <= {}; i++) {}", repeats_of(s, draws_),
+                         call(s.value.text)));
+        break;
+      case Statement::Kind::iteration:
+        if (s.role == Role::observer)
+          act(s);
+        else
+          line(fmt::format("for (int i = 0; i < {0} && {1}.hasNext(); i++) {1}.next()",
+                           kMostIterated, filled(s.value.text)));
+    }
   }
 
   /// A driver's parameters are primitives and strings.
@@ -92,9 +101,7 @@ class ChosenJava {
   void assign(const Statement& s) {
     const Slot& slot = script_.slots[s.slot];
     const std::string value = filled(s.value.text);
-    if (slot.kind == Slot::Kind::expression) {
-      texts_[s.slot] = value;
-    } else if (is_implied(s.slot)) {
+    if (is_implied(s.slot)) {
       texts_[s.slot] = "object";
       line(value);
     } else {
@@ -173,6 +180,24 @@ jvm::Draw draw_of(const jvm::Draws& draws, std::size_t slot) {
 
 const Block& chosen_option(const Statement& choice, const jvm::Draws& draws) {
   return choice.options[within(draw_of(draws, choice.slot), 0, choice.options.size() - 1)];
+}
+
+std::size_t repeats_of(const Statement& repetition, const jvm::Draws& draws) {
+  return within(draw_of(draws, repetition.slot), 1, kMostRepeats);
+}
+
+std::vector<const Statement*> chosen_statements(const Script& script, const jvm::Draws& draws) {
+  std::vector<const Statement*> all;
+  add_chosen(script.setup, draws, all);
+  add_chosen(script.last, draws, all);
+  return all;
+}
+
+bool has_line(const Script& script, const Statement& s) {
+  if (s.kind == Statement::Kind::assignment)
+    return script.slots[s.slot].kind != Slot::Kind::expression;
+  return s.kind == Statement::Kind::condition ? s.role == Role::tested
+                                              : s.kind != Statement::Kind::size;
 }
 
 jvm::Draws Driver::draws_in(const java::Scenario& scenario) const {

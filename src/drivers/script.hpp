@@ -103,5 +103,10 @@ struct Script {
 std::string slot_name(std::size_t slot);
 jvm::Draw draw_of(const jvm::Draws& draws, std::size_t slot);
 const Block& chosen_option(const Statement& choice, const jvm::Draws& draws);
+std::size_t repeats_of(const Statement& repetition, const jvm::Draws& draws);
+/// Returns the statements that run with these values, without the choices.
+std::vector<const Statement*> chosen_statements(const Script& script, const jvm::Draws& draws);
+/// The Java for people has a line for the statement.
+bool has_line(const Script& script, const Statement& s);
 
 }  // namespace heapsum::drivers

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "fuzzer_replies.hpp"
 #include "session.hpp"
@@ -73,6 +74,16 @@ std::string lines_by_type(std::string_view word,
     for (const std::string& name : names) lines += " " + hexadecimal(name, "%");
     lines += '\n';
   }
+  return lines;
+}
+
+std::string lines_of(const callers::IteratorTable& table) {
+  std::string lines;
+  for (const auto& [member, kind] : table.kinds)
+    lines += fmt::format("iterator {} {} {}\n", hexadecimal(member, "%"), kind,
+                         table.ending.contains(kind));
+  for (const std::vector<int>& row : table.rows)
+    lines += fmt::format("transitions {}\n", fmt::join(row, " "));
   return lines;
 }
 
@@ -163,7 +174,6 @@ Fuzzed Fuzzer::walk(const WalkWish& wish, const cage::Patience& patience) {
   lines += wish.has_null ? "\nnull\n" : "\n";
   const WalkRestrictions& only = wish.restrictions;
   if (only.compares_only_results) lines += "results\n";
-  if (only.iterates_carefully) lines += "careful\n";
   for (const auto& [word, names] : {std::pair("name", &wish.names),
                                     {"watched", &wish.watched},
                                     {"ignored", &only.ignored},
@@ -173,7 +183,8 @@ Fuzzed Fuzzer::walk(const WalkWish& wish, const cage::Patience& patience) {
     for (const std::string& name : *names)
       lines += fmt::format("{} {}\n", word, hexadecimal(name, "%"));
   if (wish.aim != WalkWish::Aim::as_before)
-    lines += lines_by_type("members", wish.members) + lines_by_type("producers", wish.producers);
+    lines += lines_by_type("members", wish.members) + lines_by_type("producers", wish.producers) +
+             lines_of(wish.iterators);
   for (const std::int64_t number : wish.numbers) lines += fmt::format("number {}\n", number);
   for (const std::vector<char16_t>& text : wish.strings) lines += "string " + word_of(text) + "\n";
   session_->use(both);

@@ -7,6 +7,7 @@
 #include <heapsum/java/literal.hpp>
 
 #include "answer.hpp"
+#include "walk_code.hpp"
 
 namespace heapsum::jvm {
 namespace {
@@ -30,10 +31,27 @@ Draws read_draws(std::istream& words) {
   return all;
 }
 
+std::vector<FailedRun::Frame> read_stack(std::istream& words) {
+  std::vector<FailedRun::Frame> all;
+  std::size_t count = 0;
+  words >> count;
+  for (FailedRun::Frame f; count > 0 && words >> f.owner >> f.method >> f.line; --count)
+    all.push_back(f);
+  return all;
+}
+
+/// The word has one character in front, so that it is never empty.
+std::string read_text(std::istream& words) {
+  std::string word = "=";
+  words >> word;
+  return url_decoded(word.substr(1));
+}
+
 TestRun read_test(std::istream& words) {
   std::string word;
   words >> word;
   TestRun run{word == "-" ? "" : word, read_draws(words)};
+  if (!run.exception.empty()) run.stack = read_stack(words);
   std::size_t count = 0;
   for (words >> count; count > 0 && words >> word; --count) run.goals.insert(url_decoded(word));
   for (words >> count; count > 0 && words >> word; --count)
@@ -43,6 +61,8 @@ TestRun read_test(std::istream& words) {
        --count) {
     r.expression = url_decoded(word);
     r.seen.value = read_draw(words);
+    words >> r.uses_iterator;
+    r.methods = read_text(words);
     run.readings.push_back(r);
   }
   return run;
@@ -53,19 +73,7 @@ FailedRun read_failure(std::istream& words) {
   words >> word;
   const std::string message = java::escaped(read_draw(words).units, java::Style::report);
   const std::string subject = java::escaped(read_draw(words).units, java::Style::report);
-  FailedRun run{word == "-" ? "" : word, read_draws(words), {}, message, subject};
-  std::size_t count = 0;
-  words >> count;
-  for (FailedRun::Frame f; count > 0 && words >> f.owner >> f.method >> f.line; --count)
-    run.stack.push_back(f);
-  return run;
-}
-
-/// The word has one character in front, so that it is never empty.
-std::string read_text(std::istream& words) {
-  std::string word = "=";
-  words >> word;
-  return url_decoded(word.substr(1));
+  return {word == "-" ? "" : word, read_draws(words), read_stack(words), message, subject};
 }
 
 /// Replaces each "@n@".
@@ -102,6 +110,7 @@ std::vector<Walk::Call> read_calls(std::istream& words) {
 
 Walk read_walk(std::istream& words) {
   Walk walk{read_text(words)};
+  walk.as_data = calls_of_walk(walk.code, read_text(words));
   std::size_t count = 0;
   for (words >> walk.focus >> count; count > 0 && words; --count)
     walk.names.push_back(read_text(words));

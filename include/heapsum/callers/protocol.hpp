@@ -33,11 +33,16 @@ inline bool is_test(IteratorCall call) {
 inline bool needs_element(IteratorCall call) {
   return call == IteratorCall::replaces || call == IteratorCall::removes;
 }
+inline bool changes_structure(IteratorCall call) {
+  return call != IteratorCall::query && !is_test(call) && !is_move(call);
+}
 
 /// The state machine of one iterator: what a careful caller has learned from its calls so far.
 struct IteratorUse {
   /// An iterator may refuse to change an element that it has replaced.
   enum class Element : std::uint8_t { none, replaced, yielded };
+  /// A plain loop calls hasNext, next and perhaps remove, in turn. Nothing else has changed the structure.
+  enum class Loop : std::uint8_t { left, before_element, at_element };
   struct End {
     bool throws = false, writes = false, may_be_true = false;
   };
@@ -45,13 +50,20 @@ struct IteratorUse {
   Element element = Element::yielded;
   bool has_next = false, has_previous = false;
   bool has_retreated = false;  // so the element is the next one
+  Loop loop = Loop::left;
 
-  static IteratorUse of_new_iterator() { return {Element::none}; }
-  /// The caller may make the call now, without a test before it.
+  /// A method of a structure has returned it.
+  static IteratorUse of_new_iterator() {
+    return {.element = Element::none, .loop = Loop::before_element};
+  }
+  bool operator==(const IteratorUse&) const = default;
+  /// The call is the next one of a plain loop, so an exception is the iterator's fault.
+  [[nodiscard]] bool continues_loop(IteratorCall call) const;
+  /// The caller knows that it may make the call now. A move is also allowed wherever its test would be true.
   [[nodiscard]] bool allows(IteratorCall call) const;
   [[nodiscard]] IteratorUse after(IteratorCall call, End end) const;
   [[nodiscard]] bool allows_no_more_than(const IteratorUse& other) const {
-    return element <= other.element && (other.has_next || !has_next) &&
+    return element <= other.element && loop <= other.loop && (other.has_next || !has_next) &&
            (other.has_previous || !has_previous) &&
            (element == Element::none || has_retreated == other.has_retreated);
   }
@@ -63,9 +75,12 @@ bool ends_iteration(std::string_view method);
 /// The class is an Iterator or an Enumeration.
 bool is_iterator(classfile::Hierarchy& classes, const std::string& name);
 /// The method is one of such a class.
-IteratorCall iterator_call(const classfile::Method& m);
-/// Returns "hasNext" for "next". The method moves the iterator.
-std::string_view test_before(const classfile::Method& m);
+IteratorCall iterator_call(std::string_view name, std::string_view descriptor);
+inline IteratorCall iterator_call(const classfile::Method& m) {
+  return iterator_call(m.name, m.descriptor);
+}
+/// Returns "hasNext" for "next". The method with this name moves the iterator.
+std::string_view test_before(std::string_view move);
 
 /// The method only stores its parameters in fields.
 bool is_plain_setter(const classfile::ClassFile& c, const classfile::Method& m);

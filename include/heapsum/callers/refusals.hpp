@@ -28,6 +28,7 @@ struct Throw {
   bool has_checked_number = false;  // among the arguments
   bool is_structure_empty = false;
   bool only_passes_on = false;  // the program has tested nothing before it calls the JDK
+  bool is_guarded = false;      // a query of the class tells the states in which the call throws
   bool is_documented = false, is_ignored = false;
 };
 
@@ -35,6 +36,13 @@ enum class Refusal : std::uint8_t { own_throw, rejected_value, no_element, decla
 
 /// Returns nothing if the exception is no refusal.
 std::optional<Refusal> refusal_of(const Throw& t);
+/// The values that a query returns in some states.
+struct Answers {
+  bool yes = false, no = false;
+};
+/// Returns the answer that a caller has to see before its call, if the query separates the two kinds of states and both exist.
+std::optional<bool> guarding_answer(Answers where_it_throws, Answers where_it_returns);
+
 /// Returns the word that JSON has for it.
 std::string_view word(Refusal refusal);
 

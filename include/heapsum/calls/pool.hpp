@@ -27,6 +27,7 @@ struct Sequence {
   drivers::DriverWish wish{};  // its values are given
   drivers::Driver driver{};
   std::vector<drivers::JavaStatement> statements{};
+  callers::Calls calls{};  // the statements as data
   Goals shown{};  // the branches and writes that its results depend on, after Pool::find_effects
   std::optional<jvm::Walk> walk{};  // in place of the wish and the driver
 };
@@ -137,6 +138,13 @@ class Pool {
   Goals goals_{};
 };
 
+/// The values of the driver are given.
+Sequence sequence_of(programs::Entry entry, drivers::DriverWish wish,
+                     const drivers::Driver& driver);
+/// Returns how many statements have run, with the one that throws.
+std::size_t statements_run(const Sequence& sequence, const jvm::TestRun& run);
+/// Returns the calls of the first statements, with the outcomes that they had in the run.
+callers::Calls calls_in(const Sequence& sequence, std::size_t statements, const jvm::TestRun& run);
 /// Returns "p/C.m(I)V".
 std::string goal_of(const programs::Entry& entry);
 /// Returns the constructors and methods that callers can use in the class and its nested classes, inherited ones too.

@@ -15,6 +15,7 @@
 
 #include <heapsum/analysis/data_flow.hpp>
 #include <heapsum/base/budget.hpp>
+#include <heapsum/callers/refusals.hpp>
 #include <heapsum/callers/structures.hpp>
 #include <heapsum/drivers/call_drivers.hpp>
 #include <heapsum/drivers/drivers.hpp>
@@ -65,6 +66,7 @@ struct Reached {
   std::optional<report::Defect> confirmed{};  // with its calls
   /// The calls pass an object of the structure, or an argument to a node, so they may break a rule that the class only documents.
   bool passes_nodes = false;
+  bool is_of_plain_loop = false;  // as in report::Cause
 };
 
 /// The members, by Member::shown, of which no sequence fails or differs within a size.
@@ -136,6 +138,7 @@ struct Blame {
   report::Label label{};           // it can add a bug, and excuses nothing with --inputs built
   analysis::Parameters sources{};  // of the outermost call; the failing operand comes from them
   bool is_documented = false, is_ignored = false;
+  callers::Throw::By by = callers::Throw::By::jvm;
 };
 
 /// The new version of a pair. Its classes have the names of twins.hpp.
@@ -159,8 +162,8 @@ struct Request {
   /// The class is not the JDK's, and not the user's either.
   std::function<bool(const std::string&)> is_library{};
   std::function<Blame(const report::Cause&)> blame{};
-  /// Looks for values with which the driver fails at the site.
-  std::function<Replayed(const drivers::Driver&, const Site&, const drivers::Callable& last)>
+  /// Looks for values with which the driver fails at that site, and which callers::breach admits.
+  std::function<Replayed(const drivers::Driver&, const Reached&, const drivers::Callable& last)>
       replay{};
   /// The same for a refusal, whose calls the report shows. Without it, refusals have no calls.
   std::function<Replayed(const drivers::Driver&, const Site&)> example{};

@@ -52,7 +52,11 @@ struct TracedCall {
   std::vector<Operand> operands{};
   bool throws = false;
   bool is_asserted = false;  // the driver fails if it returns false
+  bool is_true = false;      // it is a test of an iterator, and the later calls rely on its result
+  bool writes = false;
 };
+
+callers::Calls calls_of(const std::vector<TracedCall>& trace);
 
 /// The class of the arguments for Object and Comparable.
 enum class ElementClass : std::uint8_t { integer, string };

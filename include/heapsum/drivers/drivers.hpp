@@ -9,11 +9,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include <heapsum/base/result.hpp>
+#include <heapsum/callers/judge.hpp>
 #include <heapsum/drivers/names.hpp>
 #include <heapsum/java/scenario.hpp>
 #include <heapsum/jvm/draws.hpp>
@@ -53,6 +55,8 @@ struct DriverWish {
   std::optional<Law> law{};         // the driver tests it, and throws a kBrokenLaw if it is broken
   std::string constant{};           // the static field with the comparator that the law is about
   std::vector<std::string> excluded{};  // the names of methods that the container law must not call
+  bool is_careful =
+      false;  // every call on an iterator keeps its protocol, and not only the last moves
 };
 
 /// The part that a statement has in a test.
@@ -102,6 +106,11 @@ struct Driver {
   /// Returns the Java that the driver executes with these values. It is written for the package of the method's class.
   [[nodiscard]] std::vector<std::string> java(const jvm::Draws& draws, Notation notation) const;
   [[nodiscard]] std::vector<JavaStatement> statements(const jvm::Draws& draws) const;
+  /// Returns those statements as data, with the tests that guard them.
+  [[nodiscard]] callers::Calls calls(const jvm::Draws& draws) const;
+  /// Returns a driver that makes the calls before the move with this index, and then the test. It returns what the test does.
+  [[nodiscard]] std::optional<Driver> asking(const jvm::Draws& draws, std::size_t move,
+                                             const callers::Call& test) const;
   /// Some of the values belong to the prefix, and the last calls have values of their own.
   [[nodiscard]] bool has_prefix(const jvm::Draws& draws) const;
   [[nodiscard]] InputTraits traits(const jvm::Draws& draws) const;
@@ -119,6 +128,9 @@ class Drivers {
 
   /// Fails, in a sentence, if no calls fulfil the wish.
   [[nodiscard]] Result<Driver, std::string> make(const DriverWish& wish) const;
+  /// Asks callers::breach. The caller's runs may use these drivers.
+  [[nodiscard]] std::optional<callers::Breach> breach(const callers::Calls& calls,
+                                                      const callers::Caller& caller) const;
   /// Writes the class files, unless they are there.
   void install(const Driver& driver) const;
   /// Installs a driver whose values are not drawn, for as long as the target lives. The target's program grows while it runs

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include <heapsum/callers/calls.hpp>
 #include <heapsum/java/value.hpp>
 
 namespace heapsum::java {
@@ -61,6 +62,7 @@ struct Scenario {
   std::vector<std::string> statements{};
   Outcome outcome{};
   std::vector<KeptInvariant> kept{};
+  callers::Calls calls{};  // the statements as data
 };
 
 /// The calls of a generated entry, which take its parameters in turn.

@@ -14,6 +14,8 @@
 #include <vector>
 
 #include <heapsum/cage/run.hpp>
+#include <heapsum/callers/calls.hpp>
+#include <heapsum/callers/iterator_table.hpp>
 #include <heapsum/jvm/draws.hpp>
 #include <heapsum/jvm/reading.hpp>
 #include <heapsum/jvm/replay.hpp>
@@ -47,6 +49,7 @@ struct TestRun {
   std::vector<Reading> readings{};  // if the values are given
   /// Of a sample: hashes of its objects with their private state, before and after the tested calls.
   std::int64_t state_before = 0, state_after = 0;
+  std::vector<FailedRun::Frame> stack{};  // of the exception, unless the run is a sample
 };
 
 struct Campaign {
@@ -72,7 +75,6 @@ struct WalkRestrictions {
   std::set<std::string> unknown{};     // these methods do nothing, and return null, false or 0
   bool compares_only_results = false;  // a walk ends where the states differ
   std::set<std::string> statics{};     // the static fields that are part of those states
-  bool iterates_carefully = false;     // a walk keeps the rules of callers/protocol.hpp
 };
 
 /// A request for random walks over the members of a class (docs/decisions/0030-random-walks.md).
@@ -98,6 +100,7 @@ struct WalkWish {
   WalkRestrictions restrictions{};
   /// By type, as in callers/members.hpp. A walk uses nothing else of the program.
   std::map<std::string, std::set<std::string>> members{}, producers{};
+  callers::IteratorTable iterators{};  // a walk for differences or failures keeps its rules
 };
 
 /// A shrunk walk.
@@ -113,6 +116,7 @@ struct Walk {
   std::vector<std::string>
       names{};  // the methods to blame, the likeliest first, or the faults that it notices
   std::vector<Call> calls{}, typed_calls{};  // javac may refuse those with type arguments
+  callers::Calls as_data{};
   std::optional<FailedRun> failure{};
 };
 

@@ -29,6 +29,8 @@ struct Reading {
   std::string expression{};  // Java, in which "@2@" stands for the value with the index 2
   bool is_primitive = false;
   Seen seen{};
+  bool uses_iterator = false;  // the expression tests or advances one
+  std::string methods{};       // the names of those that lead from the result to it, with spaces
 };
 
 }  // namespace heapsum::jvm

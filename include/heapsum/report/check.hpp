@@ -55,6 +55,7 @@ struct Cause {
   std::optional<Rethrow> rethrow{};
   /// Only for calls that the concrete machine has run: the fields that got an object on the way, as "p/C.next".
   std::optional<std::vector<std::string>> filled_fields{};
+  bool is_of_plain_loop = false;  // an iterator throws in a loop of hasNext, next and remove
 };
 
 /// A failing run: the input that leads to it, and what that input has in common with all that do.

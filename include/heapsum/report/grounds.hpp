@@ -31,10 +31,11 @@ struct UncheckedMethod {
 
 /// With --inputs built: an exception that does not count as a failure.
 struct RefusedCall {
-  std::string exception;  // "NoSuchElementException"
-  std::string method;     // "Line.take"
-  std::string ground;     // "own throw"
-  std::string calls;      // the shortest that are refused so; empty for the program's own throw
+  std::string exception;       // "NoSuchElementException"
+  std::string method;          // "Line.take"
+  std::string ground;          // "own throw"
+  std::string calls;           // the shortest that are refused so
+  bool follows_store = false;  // they store an element first
   auto operator<=>(const RefusedCall&) const = default;
 };
 

@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/apps/check/callers.hpp>
+#include <heapsum/apps/check/brief_scans.hpp>
 #include <heapsum/programs/java_subject.hpp>
 #include <heapsum/verdict/findings.hpp>
 
@@ -95,8 +95,8 @@ std::unique_ptr<jvm::Machine> machine_for(const programs::TargetList& targets,
                                           const Settings& settings) {
   if (!targets.java || settings.trust == jvm::Trust::off) return nullptr;
   const programs::JavaPlace& place = targets.project->place();
-  if (settings.callers != nullptr)
-    return std::make_unique<jvm::Machine>(settings.callers->machine(), place.class_path);
+  if (settings.scans != nullptr)
+    return std::make_unique<jvm::Machine>(settings.scans->machine(), place.class_path);
   return std::make_unique<jvm::Machine>(place.home, place.class_path, settings.trust);
 }
 

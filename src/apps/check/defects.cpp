@@ -16,12 +16,12 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
 
+#include <heapsum/blame/cause.hpp>
 #include "java/failures.hpp"
 #include "java/forged_cycle.hpp"
 #include "java/other_numbers.hpp"
 #include "java/parting.hpp"
 #include "java/typed_input.hpp"
-#include "labels/cause.hpp"
 #include "labels/endless.hpp"
 #include "obligations.hpp"
 #include "stack.hpp"
@@ -180,16 +180,17 @@ class Confirmer {
     lead(d, input, path);
     const report::JavaView* view = explored_.places.java();
     if (view == nullptr) return;
-    d.cause = cause_of(*view, view->names(), input, path);
+    d.cause = blame::cause_of(*view, view->names(), input, path);
     d.scenario.outcome = {
         java::Outcome::Kind::throws,
         jvm::thrown_by(path.outcome().kind, program_, view->names(), path.outcome().of)};
-    if (const auto raised = is_rethrown_ ? first_raised(program_, input, path) : std::nullopt)
+    if (const auto raised =
+            is_rethrown_ ? blame::first_raised(program_, input, path) : std::nullopt)
       move_to(*raised, d);
   }
 
   /// What a handler throws again is a defect of the expression that threw it first.
-  void move_to(const Raised& raised, report::Defect& d) const {
+  void move_to(const blame::Raised& raised, report::Defect& d) const {
     d.cause->rethrow = {title(d), d.where.stable_text()};
     d.kind = raised.kind;
     if (d.kind != OutcomeKind::exception) d.exception.clear();
@@ -279,8 +280,8 @@ class Confirmer {
     d.graph.clear();
     fails_on(d, input);
     d.replayed_on = "the concrete machine";
-    d.cause = cause_at(*explored_.places.java(), input, stack);
-    d.cause->null_arguments = null_arguments(program_, path);
+    d.cause = blame::cause_at(*explored_.places.java(), input, stack);
+    d.cause->null_arguments = blame::null_arguments(program_, path);
     d.scenario.outcome = {java::Outcome::Kind::never_ends};
     if (site.kind == OutcomeKind::exception) {
       d.exception = "StackOverflowError";
@@ -303,7 +304,7 @@ class Confirmer {
     const bool is_hunt = java_.hunt != nullptr;
     const std::uint32_t depth =
         is_hunt ? kSuspectDepth : std::min(kSuspectDepth, task_.bounds.stack);
-    const auto stack = from_recursion(active_methods(program_, path, path.outcome().where));
+    const auto stack = from_recursion(blame::active_methods(program_, path, path.outcome().where));
     for (const semantics::InputHeap& one : variants_of(path, kVariantsInHunt)) {
       if (has_hung_) return false;  // the next would as well
       if (java_.patience.is_late()) return false;

@@ -8,9 +8,9 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/clauses.hpp>
 
+#include <heapsum/blame/cause.hpp>
 #include "java/forged_cycle.hpp"
 #include "java/nesting.hpp"
-#include "labels/cause.hpp"
 
 namespace heapsum::check {
 
@@ -48,7 +48,7 @@ void Ledger::look_at(const semantics::History& history) {
 
 /// The code of a contract throws again what the contract does not allow, and that is its own failure.
 bool Ledger::may_throw_again(syntax::ExprId at) {
-  return throws_variable(program_, at) &&
+  return blame::throws_variable(program_, at) &&
          task::as_written(target_, places_[at]).text == places_[at].text;
 }
 
@@ -56,7 +56,7 @@ std::optional<Ledger::Origin> Ledger::by_concrete_run(const Site& site,
                                                       const semantics::Config& failed) {
   const bool is_again = may_throw_again(site.where);
   const auto input = desk_.any_input_of(failed);
-  const auto raised = input ? first_raised(program_, *input, failed) : std::nullopt;
+  const auto raised = input ? blame::first_raised(program_, *input, failed) : std::nullopt;
   has_lost_origin_ |= is_again && !raised;
   if (!raised) return {};
   Origin origin{site};
@@ -98,7 +98,7 @@ std::optional<Ledger::Origin> Ledger::origin_of(const Site& site, const semantic
 }
 
 bool Ledger::needs_null(const semantics::Config& failed) const {
-  return places_.java() != nullptr && !null_arguments(program_, failed).empty();
+  return places_.java() != nullptr && !blame::null_arguments(program_, failed).empty();
 }
 
 /// Paths on which a collection contains itself must leave room for a recursion that the program causes.

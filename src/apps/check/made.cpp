@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/apps/check/attempt.hpp>
-#include <heapsum/apps/check/labels.hpp>
+#include <heapsum/blame/labels.hpp>
 #include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/verdict/findings.hpp>
@@ -142,7 +142,7 @@ void label_all(const programs::Targets& targets, const programs::Project* projec
     const auto at = files.find(std::string(found.value()->source_file.value_or("")));
     return at == files.end() ? "" : at->second.path;
   };
-  const Labeller labeller(classes, source, targets.methods.front().encoding);
+  const blame::Labeller labeller(classes, source, targets.methods.front().encoding);
   for (Defect& d : findings.defects) {
     labeller.label(d);
     if (d.label != Label::unreached_state) continue;

@@ -15,10 +15,10 @@
 #include <heapsum/task/ladder.hpp>
 #include <heapsum/task/reasons.hpp>
 
+#include <heapsum/blame/cause.hpp>
 #include "defects.hpp"
 #include "java/failures.hpp"
 #include "java/second_opinion.hpp"
-#include "labels/cause.hpp"
 #include "ledger.hpp"
 #include "obligations.hpp"
 
@@ -213,7 +213,8 @@ class MethodRun {
     const bool is_java = program_.is_from_class_files();
     searched_.has_lost_origin = is_java && ledger_.has_lost_origin();
     for (const Site& site : sites(program_)) {
-      if (is_java && site.kind == OutcomeKind::exception && throws_variable(program_, site.where))
+      if (is_java && site.kind == OutcomeKind::exception &&
+          blame::throws_variable(program_, site.where))
         searched_.rethrows.push_back(obligation_at(site));
       if (!failing.contains(site) && !passes_on(site) && is_listed(site))
         searched_.properties.push_back({obligation_at(site), site.kind,

@@ -50,8 +50,8 @@ class Checker {
 
   std::vector<CheckedMethod> all() && {
     if (are_calls_an_opinion(settings_) && pass::kSeededCalls.runs()) {
-      settings_.callers->start_ahead();
-      settings_.callers->sample(proved_at_once());
+      settings_.scans->start_ahead();
+      settings_.scans->sample(proved_at_once());
     }
     task::TaskNumbers open = task::all_tasks(targets_.size());
     for (const std::size_t at : open)

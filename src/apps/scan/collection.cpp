@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <filesystem>
 #include <utility>
 
 #include <fmt/format.h>
@@ -11,7 +10,7 @@
 
 #include <heapsum/drivers/laws.hpp>
 
-#include "odd_inputs.hpp"
+#include <heapsum/blame/odd_inputs.hpp>
 
 namespace heapsum::scan {
 
@@ -69,14 +68,7 @@ Location line_of(Location at) {
 
 }  // namespace
 
-Collection::Collection(const programs::Project& project)
-    : project_(project),
-      labeller_(
-          project.class_path(),
-          [&project](const std::string& name) -> std::string {
-            return std::filesystem::path(project.root()) / project.source_of(name);
-          },
-          project.wanted().encoding) {}
+Collection::Collection(const programs::Project& project) : project_(project), labeller_(project) {}
 
 std::optional<Location> Collection::place(Defect& defect) const {
   if (!defect.cause) return {};
@@ -105,7 +97,7 @@ std::optional<Location> Collection::place(Failed& failed) const {
     d.label_reason = "a function that always returns the same value";
   else if (m != nullptr && !labeller_.has_source(frame))
     d.label_reason =
-        rejection_by_input(d, *failed.traits, *classes().find(frame.owner).value(), *m);
+        blame::rejection_by_input(d, *failed.traits, *classes().find(frame.owner).value(), *m);
   d.label = d.label_reason.empty() ? Label::bug : Label::rejected_argument;
   return at;
 }

@@ -7,7 +7,7 @@
 #include <string>
 #include <tuple>
 
-#include <heapsum/apps/check/labels.hpp>
+#include <heapsum/blame/labels.hpp>
 #include <heapsum/drivers/drivers.hpp>
 #include <heapsum/programs/project.hpp>
 #include <heapsum/report/scan.hpp>
@@ -54,7 +54,7 @@ class Collection {
   [[nodiscard]] bool is_bug(Failed failed) const;
   [[nodiscard]] bool has_source(const report::Defect& placed) const;
   [[nodiscard]] classfile::ClassPath& classes() const { return project_.class_path(); }
-  [[nodiscard]] const check::Labeller& labeller() const { return labeller_; }
+  [[nodiscard]] const blame::Labeller& labeller() const { return labeller_; }
 
  private:
   /// Labels it by its input too.
@@ -64,7 +64,7 @@ class Collection {
   [[nodiscard]] std::string group_of(const report::Defect& defect) const;
 
   const programs::Project& project_;
-  check::Labeller labeller_;
+  blame::Labeller labeller_;
   std::map<Location, report::ScanFinding> findings_{};
   std::set<Location> suppressed_{}, unconfirmed_{};
 };

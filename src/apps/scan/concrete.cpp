@@ -5,7 +5,8 @@
 #include <array>
 #include <utility>
 
-#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/blame/failed_runs.hpp>
+#include <heapsum/classfile/descriptor.hpp>
 
 namespace heapsum::scan {
 
@@ -13,7 +14,6 @@ namespace {
 
 using End = jvm::Fuzzed::End;
 using report::Defect;
-using report::OutcomeKind;
 
 constexpr task::Work kWorkOfDescribing = 300'000;
 constexpr std::uint32_t kDescribedLength = 128;
@@ -22,15 +22,6 @@ constexpr std::chrono::milliseconds kForReplay{10'000}, kForEndlessRun{1500};
 constexpr std::string_view kOverflow = "java.lang.StackOverflowError",
                            kNoMemory = "java.lang.OutOfMemoryError";
 
-// The exceptions that instructions raise.
-constexpr auto kRaised = std::to_array<std::pair<std::string_view, OutcomeKind>>({
-    {"java.lang.NullPointerException", OutcomeKind::null_dereference},
-    {"java.lang.ClassCastException", OutcomeKind::class_cast},
-    {"java.lang.ArithmeticException", OutcomeKind::division_by_zero},
-    {"java.lang.NegativeArraySizeException", OutcomeKind::negative_size},
-    {"java.lang.ArrayIndexOutOfBoundsException", OutcomeKind::index_out_of_bounds},
-    {"java.lang.ArrayStoreException", OutcomeKind::array_store},
-});
 // These tell of the class path, the sandbox or the small heap, and not of the program.
 constexpr auto kOfEnvironment = std::to_array<std::string_view>(
     {kNoMemory, "java.lang.NoClassDefFoundError", "java.lang.UnsatisfiedLinkError",
@@ -124,9 +115,15 @@ class ConcretePass {
     return (at == inherited.end() ? wish.owner : at->second) + "." + wish.method;
   }
 
+  [[nodiscard]] Defect defect_of(const drivers::Driver& driver, const jvm::FailedRun& run) const {
+    Defect d = blame::defect_of(run, with_.collection.labeller(), attempt_.is_library);
+    d.scenario.calls = driver.calls(run.draws);
+    return d;
+  }
+
   void examine(const drivers::Driver& driver, const jvm::FailedRun& run, Reached& into) {
     if (is_of_environment(run)) return;
-    Defect defect = defect_of(run, with_.collection, attempt_);
+    Defect defect = defect_of(driver, run);
     const auto at = with_.collection.place(defect);
     if (!at || known_.contains(*at)) return;
     const bool is_bug = defect.label == report::Label::unreached_state;
@@ -143,6 +140,10 @@ class ConcretePass {
     auto least = with_.fuzzer.shrink(driver.classes, run.draws, positive, attempt_.patience);
     // The JVM that shrinks may have ended, or have the state of earlier runs. Only a replay decides.
     if (!least && !is_without_end(run)) least = run;
+    if (least && !check::is_careful(with_.drivers, driver, least->draws, attempt_)) {
+      if (!check::is_careful(with_.drivers, driver, run.draws, attempt_)) return;
+      least = run;
+    }
     std::optional<Failed> failed;
     if (least && least->exception != kNoMemory) failed = replayed(into.goal.wish, *least);
     // Another method may have a more ordinary input for this failure, but a run without an end is costly to examine.
@@ -173,7 +174,7 @@ class ConcretePass {
       if (d.is_on_jvm || !d.why_no_jvm.empty()) return Failed{std::move(d), traits, run.draws};
     // Only the machine knows which clause of a contract a line belongs to.
     if (!with_.group.clauses.empty()) return {};
-    Defect d = defect_of(run, with_.collection, attempt_);
+    Defect d = defect_of(driver, run);
     d.cause->filled_fields.emplace();  // nothing shows that the calls have set a field
     if (!with_.collection.place(d)) return {};
     const classfile::Method* entry = with_.collection.labeller().method_of(d.cause->stack.back());
@@ -199,43 +200,7 @@ class ConcretePass {
   Found found_{};
 };
 
-/// A stack trace begins where the exception is constructed.
-bool is_constructed(const Collection& collection, const report::Cause& cause) {
-  const report::Cause::Frame& top = cause.stack.front();
-  const classfile::Method* m = collection.labeller().method_of(top);
-  if (m == nullptr || !m->code) return false;
-  const classfile::ClassFile& c = *collection.classes().find(top.owner).value();
-  return std::ranges::any_of(m->code->instructions, [&](const classfile::Instruction& i) {
-    return i.opcode == classfile::Opcode::invokespecial &&
-           called(c, i).owner.name == cause.thrown &&
-           m->code->line_of(i.pc).value_or(0) == top.line;
-  });
-}
-
 }  // namespace
-
-Defect defect_of(const jvm::FailedRun& run, const Collection& collection,
-                 const check::Attempt& attempt) {
-  Defect d;
-  report::Cause& cause = d.cause.emplace();
-  for (const auto& [owner, method, line] : run.stack) {
-    cause.stack.push_back({owner, method, line, !attempt.is_library(owner)});
-    if (cause.stack.back().is_users && d.where.line == 0) d.where.line = line;
-  }
-  d.kind = OutcomeKind::cut;
-  d.scenario.outcome = {java::Outcome::Kind::never_ends};
-  if (run.exception.empty() || run.stack.empty()) return d;
-  d.scenario.outcome = {java::Outcome::Kind::throws, run.exception};
-  cause.thrown = run.exception;
-  std::ranges::replace(cause.thrown, '.', '/');
-  d.kind = run.exception == "java.lang.AssertionError" ? OutcomeKind::assertion_failure
-                                                       : OutcomeKind::exception;
-  for (const auto& [name, kind] : kRaised)
-    if (name == run.exception && !is_constructed(collection, cause)) d.kind = kind;
-  cause.is_by_throw = d.kind == OutcomeKind::exception;
-  if (cause.is_by_throw) d.exception = classfile::simple_name(cause.thrown);
-  return d;
-}
 
 bool is_of_environment(const jvm::FailedRun& run) {
   return std::ranges::count(kOfEnvironment, run.exception) > 0;

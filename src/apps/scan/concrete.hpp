@@ -23,9 +23,6 @@ struct ConcreteContext {
 Found run_concretely(const ConcreteContext& context, const Search& search,
                      const check::Attempt& attempt);
 
-/// Returns the defect as far as a stack trace tells it.
-report::Defect defect_of(const jvm::FailedRun& run, const Collection& collection,
-                         const check::Attempt& attempt);
 bool is_of_environment(const jvm::FailedRun& run);
 /// Returns the progress of a goal after a campaign with this work.
 Reached reached_by(Goal goal, const jvm::Fuzzed& fuzzed, task::Work work);

@@ -39,6 +39,8 @@ check::Attempt Hunter::attempt_for(const Search& search) const {
   attempt.how.budget.max_work = search.work;
   attempt.how.limits = task::with_length({.k = 2}, search.length);
   attempt.is_library = [this](const std::string& name) { return !project_.has(name); };
+  attempt.rules = {callers::Rule::moves};
+  if (settings_.is_careful) attempt.rules.insert({callers::Rule::iterators, callers::Rule::null});
   attempt.is_wanted = [this, &search](const report::Defect& d) {
     const auto at = search.input == Input::symbolic ? std::nullopt : collection_.suspect(d);
     return at && !search.known.contains(*at);
@@ -86,6 +88,8 @@ Found Hunter::with_fuzzer(const Search& search, check::Attempt attempt, jvm::Fuz
   const bool is_of_laws = search.goals.at(0).wish.law.has_value();
   if (is_of_laws && !law_trouble_.empty()) return {.law_trouble = law_trouble_};
   fuzzer.reset(context.group.place.class_path + (laws_ ? ":" + laws_->path() : ""));
+  // The laws choose their own calls, some of which test a refusal.
+  if (is_of_laws) attempt.rules.clear();
   if (search.input != Input::symbolic) attempt.java = &java_;
   if (search.walks) return run_walks(context, search, attempt);
   Found found;

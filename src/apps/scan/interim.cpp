@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include <heapsum/apps/check/sources.hpp>
+
 #include "laws.hpp"
 
 namespace heapsum::scan {

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/apps/check/generated.hpp>
+#include <heapsum/apps/check/sources.hpp>
 #include <heapsum/apps/scan/scan.hpp>
 #include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/cluster/job.hpp>

@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/callers/entries.hpp>
 #include <heapsum/programs/selection.hpp>
 
 namespace heapsum::scan {
@@ -40,42 +40,39 @@ Group& group_for(const programs::Project& project, const std::string& file, call
   return group;
 }
 
-/// The method fills in a step of a superclass's methods.
-bool is_hook(callers::Api& api, const classfile::ClassFile& c, const classfile::Method& m) {
-  if (m.flags.is_static() || m.name == "<init>" || !c.super_name) return false;
-  const auto above = api.hierarchy().method(std::string(*c.super_name), m.name, m.descriptor);
-  return above && !classfile::is_of_the_runtime(above->owner->name);
+/// Adds an inherited method, unless the scan starts in its declaration anyway.
+void add_heir(const callers::Entry& entry, Group& to) {
+  const programs::Entry declared{std::string(entry.owner->name), entry.signature()};
+  const programs::Entry inherited{std::string(entry.receiver->name), declared.method};
+  if (entry.role != callers::Entry::Role::inherited || !entry.method->flags.is_public() ||
+      std::ranges::count(to.methods, declared, &Group::Method::entry) > 0 ||
+      !to.inherited_from.emplace(inherited, declared.owner).second)
+    return;
+  to.methods.push_back({inherited, true});
 }
 
-/// Callers reach the public methods of a superclass that is not public only through the objects of this constructor.
-bool exposes_superclass(callers::Api& api, const classfile::ClassFile& c,
-                        const classfile::Method& m) {
-  const classfile::ClassFile* above =
-      m.name == "<init>" && c.super_name ? api.find(*c.super_name) : nullptr;
-  return above != nullptr && !callers::is_public(*above);
-}
-
-/// Adds the public methods of superclasses, unless the scan starts in them anyway.
-void add_inherited(const programs::Selection& selection, const classfile::ClassFile& heir,
-                   Group& to) {
-  const std::string name(heir.name);
-  std::set<std::string> seen;
-  for (const auto& [owner, m] : to.api->methods(heir)) {
-    const std::string method = std::string(m->name).append(m->descriptor);
-    if (owner->flags.is_interface() || classfile::is_visibility_bridge(*owner, *m) ||
-        !seen.insert(method).second)
-      continue;
-    if (owner == &heir || !m->flags.is_public() || m->flags.is_static() ||
-        m->flags.is_synthetic() || m->name.find_first_of("<$") != std::string_view::npos)
-      continue;
-    const programs::Entry declared{std::string(owner->name), method};
-    if (selection.excludes(name, method) || selection.excludes(owner->name, method) ||
-        std::ranges::count(to.methods, declared, &Group::Method::entry) > 0)
-      continue;
-    to.methods.push_back({{name, method}, true});
-    to.inherited_from[{name, method}] = declared.owner;
+/// The entries of each class, by its group.
+class KnownEntries {
+ public:
+  const std::vector<callers::Entry>& of(const Group& group, const std::string& name) {
+    const auto [at, is_new] = all_.try_emplace({&group, name});
+    if (const classfile::ClassFile* c = is_new ? group.api->find(name) : nullptr)
+      at->second = callers::entries_of(*group.api, *c);
+    return at->second;
   }
-}
+
+  /// Returns null if the class has no such method.
+  const callers::Entry* find(const Group& group, const programs::Entry& wanted) {
+    const std::vector<callers::Entry>& all = of(group, wanted.owner);
+    const auto at = std::ranges::find_if(all, [&](const callers::Entry& one) {
+      return wanted.method.starts_with(one.method->name) && one.signature() == wanted.method;
+    });
+    return at == all.end() ? nullptr : &*at;
+  }
+
+ private:
+  std::map<std::pair<const Group*, std::string>, std::vector<callers::Entry>> all_{};
+};
 
 auto entries_by_class(const programs::Project& project, const std::set<programs::Entry>& chosen) {
   std::vector<std::pair<std::string, std::vector<programs::Entry>>> all;
@@ -110,23 +107,28 @@ std::deque<Group> groups_of(const programs::Project& project, const Settings& se
   const callers::Access access = access_to(project);
   std::deque<Group> groups;
   std::map<std::string, Group*> heirs;
+  KnownEntries known;
+  std::vector<std::pair<const callers::Entry*, Group*>> inherited;
   for (auto& [file, entries] : entries_by_class(project, chosen)) {
     Group& group = group_for(project, file, access, groups);
     for (programs::Entry& entry : entries) {
-      const classfile::ClassFile* c = group.api->find(entry.owner);
-      const classfile::Method* m = c ? callers::declared_method(*c, entry.method) : nullptr;
-      if (m == nullptr) continue;
-      const bool is_open = group.api->is_open(*c, *m, callers::package_of(entry.owner));
-      if (callers::is_public(*c) && !c->flags.is_abstract() &&
-          (exposes_superclass(*group.api, *c, *m) || (!is_open && is_hook(*group.api, *c, *m))))
-        heirs.emplace(entry.owner, &group);
-      if (is_open)
-        group.methods.push_back({std::move(entry), m->flags.is_public() && callers::is_public(*c)});
+      const callers::Entry* found = known.find(group, entry);
+      if (found == nullptr) continue;
+      if (callers::needs_inherited_calls(*group.api, *found)) heirs.emplace(entry.owner, &group);
+      if (found->role == callers::Entry::Role::inherited) inherited.emplace_back(found, &group);
+      if (found->role == callers::Entry::Role::public_call)
+        group.methods.push_back({std::move(entry), found->method->flags.is_public() &&
+                                                       callers::is_public(*found->owner)});
     }
   }
+  for (const auto& [entry, group] : inherited) add_heir(*entry, *group);
   if (!chosen.empty()) return groups;
   const programs::Selection selection(project.wanted());
-  for (const auto& [name, group] : heirs) add_inherited(selection, *group->api->find(name), *group);
+  for (const auto& [name, group] : heirs)
+    for (const callers::Entry& entry : known.of(*group, name))
+      if (!entry.owner->flags.is_interface() && !selection.excludes(name, entry.signature()) &&
+          !selection.excludes(entry.owner->name, entry.signature()))
+        add_heir(entry, *group);
   if (!settings.shown.contains(report::Label::broken_law) || settings.trust == jvm::Trust::off)
     return groups;
   add_laws(project, settings, access, groups);

@@ -13,6 +13,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/apps/check/sources.hpp>
 #include <heapsum/cluster/calls.hpp>
 #include <heapsum/task/scheduler.hpp>
 
@@ -352,6 +353,7 @@ class Scan {
     Goal goal{{m.entry.owner, m.entry.method, round().calls, round().is_repeated},
               m.samples.numbers};
     if (is_concrete()) goal.wish = m.samples.next(m.entry, round());
+    goal.wish.is_careful = settings_.is_careful;
     if (m.law != nullptr) {
       goal.wish.method = m.law->method;
       goal.wish.law = m.law->law;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include <heapsum/blame/failed_runs.hpp>
 #include <heapsum/calls/walks.hpp>
 
 namespace heapsum::scan {
@@ -23,13 +24,14 @@ Failed failure_of(const jvm::Walk& walk, const ConcreteContext& context,
     d.label = report::Label::broken_law;
     d.values = {walk.failure->message};
   } else {
-    d = defect_of(*walk.failure, context.collection, attempt);
+    d = blame::defect_of(*walk.failure, context.collection.labeller(), attempt.is_library);
     d.cause->filled_fields.emplace();  // nothing shows that the calls have set a field
   }
   d.is_on_jvm = true;
   d.replayed_on = "a Java virtual machine";
   for (const jvm::Walk::Call& call : walk.calls)
     d.scenario.statements.push_back(call.statement + ";");
+  d.scenario.calls = walk.as_data;
   return failed;
 }
 
@@ -44,6 +46,7 @@ std::optional<jvm::WalkWish> walks_for(const Group& group, const std::string& of
       std::ranges::count(calls::walked_classes(api, of_class), of_class) == 0)
     return {};
   jvm::WalkWish wish = calls::walks_of(api, of_class, law != nullptr ? Aim::law : Aim::failures, 0);
+  wish.iterators = callers::iterator_table(api, wish.members, callers::Iteration::plain);
   for (const callers::Producer& p : api.open_producers(of_class, callers::package_of(of_class)))
     if (p.method != nullptr && !p.needs_receiver() && p.yields == of_class)
       wish.names.insert(calls::goal_of(
@@ -59,7 +62,8 @@ Found run_walks(const ConcreteContext& context, const Search& search,
   if (is_last(fuzzed, found) && fuzzed.walks.empty()) return found;
   for (const Goal& goal : search.goals) found.goals.push_back({goal});
   for (const jvm::Walk& walk : fuzzed.walks) {
-    if (fuzzed.is_refused || !walk.failure || is_of_environment(*walk.failure) || may_end(walk))
+    if (fuzzed.is_refused || !walk.failure || is_of_environment(*walk.failure) || may_end(walk) ||
+        context.drivers.breach(walk.as_data, {attempt.rules}))
       continue;
     auto last = found.goals.begin();
     for (const jvm::Walk::Call& call : walk.calls)

@@ -9,6 +9,7 @@
 #include <heapsum/task/scheduler.hpp>
 
 #include "calls/call_tests.hpp"
+#include "faults.hpp"
 #include "method.hpp"
 #include "writing.hpp"
 
@@ -206,10 +207,14 @@ std::vector<MethodTests> tests_on_demand(const programs::TargetList& list,
                                          programs::Targets& targets, const Settings& settings,
                                          const CallTests* calls) {
   std::vector<MethodTests> tests;
+  std::optional<Faults> faults;
+  if (list.project) faults.emplace(*list.project);
   for (TestAttempt& one : TestSchedule(list, targets, settings, calls).all()) {
     programs::Target& first = targets.methods[tests.size()];
     if (one.target && one.target.get() != &first) first = *one.target;
     one.target.reset();
+    for (Test& test : one.made.tests)
+      if (faults && test.is_defect()) test.fault = faults->of(first, test);
     tests.push_back(std::move(one.made));
   }
   return tests;

@@ -11,7 +11,6 @@
 #include <heapsum/report/describe.hpp>
 
 #include "calls/call_tests.hpp"
-#include "refusals.hpp"
 
 namespace heapsum::testgen {
 
@@ -55,33 +54,45 @@ std::string counted(std::size_t n, const std::string& what) {
   return fmt::format("{} {}{}", n, what, n == 1 ? "" : what.ends_with("ch") ? "es" : "s");
 }
 
+std::string_view plural_of(Fault fault) {
+  switch (fault) {
+    case Fault::refused_call: return "refusals";
+    case Fault::null_argument: return "null arguments";
+    case Fault::of_program: break;
+  }
+  return "defects";
+}
+
 /// The tests of one method, by how they end.
 struct Tally {
-  std::size_t tests = 0, defects = 0, refusals = 0;
+  std::size_t tests = 0;
+  std::map<Fault, std::size_t> throwing{};
 
-  void add(bool throws, bool is_refused) {
+  void add(bool throws, Fault fault) {
     ++tests;
-    if (throws) ++(is_refused ? refusals : defects);
+    if (throws) ++throwing[fault];
   }
-  void add(const programs::Target& target, const MethodTests& m) {
-    for (const Test& t : m.tests) add(t.is_defect(), is_refusal(target, t));
+  void add(const MethodTests& m) {
+    for (const Test& t : m.tests) add(t.is_defect(), t.fault);
+  }
+  [[nodiscard]] bool has_only_defects() const {
+    return throwing.size() == throwing.count(Fault::of_program);
   }
   [[nodiscard]] std::string of_throwing() const {
-    std::string text = defects == 0 ? "" : fmt::format(", {} of them of defects", defects);
-    if (refusals > 0)
-      text += fmt::format(", {}{} of refusals", refusals, defects == 0 ? " of them" : "");
+    std::string text;
+    for (const auto& [fault, count] : throwing)
+      text += fmt::format(", {}{} of {}", count, text.empty() ? " of them" : "", plural_of(fault));
     return text;
   }
 };
 
-void write_method(const programs::Target& target, const MethodTests& m, Cover cover,
-                  std::ostream& out) {
+void write_method(const MethodTests& m, Cover cover, std::ostream& out) {
   std::set<Branch> covered;
   for (const Test& t : m.tests) covered.insert(t.ran.branches.begin(), t.ran.branches.end());
   Tally tally;
-  tally.add(target, m);
+  tally.add(m);
   fmt::print(out, "{}: {}", m.entry, counted(m.tests.size(), "test"));
-  if (cover != Cover::defects || tally.refusals > 0) out << tally.of_throwing();
+  if (cover != Cover::defects || !tally.has_only_defects()) out << tally.of_throwing();
   if (cover != Cover::defects)
     fmt::print(out, "; {} of {} taken", covered.size(),
                counted(m.feasible.size(), "feasible branch"));
@@ -146,12 +157,10 @@ class MeasuredText {
     for (const programs::Entry& entry : calls_.entries) {
       Tally tally;
       for (const CallTest& t : calls_.tests)
-        if (t.entry == entry)
-          tally.add(t.is_defect, t.is_defect && is_refusal(*targets_.java, t.goals));
+        if (t.entry == entry) tally.add(t.is_defect, t.fault);
       const MethodTests* paths = paths_of(entry);
       if (paths == nullptr && tally.tests == 0) continue;
-      if (paths != nullptr)
-        tally.add(targets_.methods[static_cast<std::size_t>(paths - methods_.data())], *paths);
+      if (paths != nullptr) tally.add(*paths);
       fmt::print(out, "{}: {}{}", entry.shown(), counted(tally.tests, "test"), tally.of_throwing());
       const std::vector<calls::Branch> all = calls_.branches.behind({calls::goal_of(entry)});
       if (!all.empty())
@@ -253,7 +262,7 @@ void Summary::write(const programs::Targets& targets, const std::vector<MethodTe
     MeasuredText(targets, methods, *calls).write_methods(*this, out);
   else
     for (std::size_t m = 0; m < methods.size(); ++m) {
-      write_method(targets.methods[m], methods[m], settings.cover, out);
+      write_method(methods[m], settings.cover, out);
       write_reasons(methods[m], out);
     }
   for (const programs::LeftOut& m : targets.left_out)

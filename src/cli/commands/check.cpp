@@ -156,10 +156,13 @@ int resolve_names(programs::TargetList& list, const options::Check& options) {
 Result<Checked, std::string> check_list(const programs::TargetList& list,
                                         const options::Check& options, CheckRun run) {
   check::Settings& how = run.how;
-  const auto callers =
-      list.project ? scan::callers_of(list, {how.how.budget, how.how.jobs, how.trust, run.baseline})
-                   : nullptr;
-  how.callers = callers.get();
+  const scan::Settings of_scans{.budget = how.how.budget,
+                                .jobs = how.how.jobs,
+                                .trust = how.trust,
+                                .baseline = run.baseline,
+                                .is_careful = how.has_built_inputs};
+  const auto scans = list.project ? scan::brief_scans_of(list, of_scans) : nullptr;
+  how.scans = scans.get();
   CheckProgress progress(options, run.progress_label, how);
   const bool has_page = std::ranges::count(options.reports, options::ReportKind::html,
                                            &options::ReportWish::kind) > 0;

@@ -26,6 +26,13 @@ bool claims_safety(const MethodCheck& method) {
   return method.gate() == Verdict::safe || method.gate() == Verdict::within_bounds;
 }
 
+/// A refusal after an element was stored is the likeliest to hide a bug.
+std::vector<RefusedCall> listed_refusals(const Grounds& grounds) {
+  std::vector<RefusedCall> all(grounds.refusals.begin(), grounds.refusals.end());
+  std::ranges::stable_partition(all, &RefusedCall::follows_store);
+  return all;
+}
+
 }  // namespace
 
 void write_proved(const Grounds& grounds, std::ostream& out) {
@@ -40,17 +47,10 @@ void write_proved(const Grounds& grounds, std::ostream& out) {
 }
 
 std::vector<std::string> refusal_lines(const Grounds& grounds) {
-  std::map<std::string, std::vector<std::string>> by_exception;
   std::vector<std::string> all;
   all.reserve(grounds.refusals.size());
-  for (const RefusedCall& one : grounds.refusals)
-    if (one.calls.empty()) by_exception[one.exception].push_back(one.method);
-  for (const auto& [exception, methods] : by_exception)
-    all.push_back(fmt::format("{} {} with {}", fmt::join(methods, ", "),
-                              methods.size() == 1 ? "refuses" : "refuse", exception));
-  for (const RefusedCall& one : grounds.refusals)
-    if (!one.calls.empty())
-      all.push_back(fmt::format("{} refuses with {}: {}", one.method, one.exception, one.calls));
+  for (const RefusedCall& one : listed_refusals(grounds))
+    all.push_back(fmt::format("{} refuses with {}: {}", one.method, one.exception, one.calls));
   return all;
 }
 
@@ -83,7 +83,7 @@ nlohmann::json to_json(const Grounds& grounds) {
         {{"class", fact.of}, {"predicate", fact.predicate}, {"condition", fact.condition}});
   for (const UncheckedMethod& one : grounds.unchecked)
     all["not_checked"].push_back({{"method", one.method}, {"reason", one.reason}});
-  for (const RefusedCall& one : grounds.refusals)
+  for (const RefusedCall& one : listed_refusals(grounds))
     all["refusals"].push_back({{"method", one.method},
                                {"exception", one.exception},
                                {"ground", one.ground},

@@ -101,7 +101,7 @@ void write_built_grounds(const CheckFindings& findings, std::ostream& out) {
   for (const auto& [name, sentence] : findings.grounds.trusted)
     if (name == "encapsulated" || name == "non-null-arguments" || name == "careful-iteration" ||
         name == "assertions" || name == "shallow-recursion" || name == "lawful-callbacks" ||
-        name == "consistent-order")
+        name == "consistent-order" || name == "guarded-calls")
       write_hanging(fmt::format("trusted: {}: {}", name, sentence), out);
     else
       others.insert(name);

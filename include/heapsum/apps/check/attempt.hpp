@@ -24,6 +24,7 @@ struct Attempt {
   std::function<bool(const std::string& internal_name)> is_library{};
   /// The defect is worth a small input and a replay. The others are returned as they were found.
   std::function<bool(const report::Defect&)> is_wanted{};
+  std::set<callers::Rule> rules{};  // a failure of a driver whose calls break one is dropped
 };
 
 struct Attempted {
@@ -41,8 +42,13 @@ using Lowering = std::function<Result<programs::Target, std::string>(const lower
 /// Explores a method on symbolic inputs. `extent` grows, and can serve the next attempt on the same method.
 Attempted attempt_method(const Lowering& lowering, lower::Extent& extent, const Attempt& attempt);
 
-/// Explores a driver. The defects come with their statements in `java` and their calls in `made_by`.
+/// Explores a driver. The defects come with their statements and calls in `scenario`, and those calls as text in `made_by`.
 Attempted attempt_driver(const drivers::Drivers& drivers, const drivers::Driver& driver,
                          const Attempt& attempt);
+
+/// The calls of a driver with these values keep the rules of the attempt. A move that has no test is decided by a further run,
+/// and is allowed if the machine cannot run that.
+bool is_careful(const drivers::Drivers& drivers, const drivers::Driver& driver,
+                const jvm::Draws& draws, const Attempt& attempt);
 
 }  // namespace heapsum::check

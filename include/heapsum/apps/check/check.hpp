@@ -30,7 +30,7 @@ class Job;
 
 namespace heapsum::check {
 
-class Callers;
+class BriefScans;
 
 struct Settings {
   task::Settings how{};
@@ -52,7 +52,7 @@ struct Settings {
   /// Gets each defect once, as soon as it is confirmed. One call at a time.
   std::function<void(const report::Defect&)> on_defect{};
   bool has_second_opinion = false;  // of a JVM in the sandbox, on each method without a defect
-  Callers* callers = nullptr;       // null: only `calls` searches for calls
+  BriefScans* scans = nullptr;      // null: only `calls` searches for calls
   bool admits_all_calls =
       false;  // no option restricts the inputs, so a failure of any calls is a counterexample
   /// Only a new defect with one of these labels is a violation; unset: any defect is.

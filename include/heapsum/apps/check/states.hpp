@@ -3,7 +3,7 @@
 #pragma once
 
 #include <heapsum/apps/check/attempt.hpp>
-#include <heapsum/apps/check/labels.hpp>
+#include <heapsum/blame/labels.hpp>
 #include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/closure/closure.hpp>
 
@@ -12,8 +12,8 @@ namespace heapsum::check {
 class StateSearcher {
  public:
   /// The attempt gives the budget, the JVM and the libraries.
-  StateSearcher(const programs::Project& project, const Labeller& labeller, callers::Access access,
-                Attempt attempt);
+  StateSearcher(const programs::Project& project, const blame::Labeller& labeller,
+                callers::Access access, Attempt attempt);
 
   callers::Api& api() { return api_; }
   /// The search knows neither contracts nor --unknown.
@@ -28,13 +28,13 @@ class StateSearcher {
 
  private:
   [[nodiscard]] report::Label label(const report::Cause& cause) const;
-  closure::Replayed replayed(const drivers::Driver& driver, const closure::Site& site,
-                             const drivers::Callable& last);
+  closure::Replayed replayed(closure::Aim aim, const drivers::Driver& driver,
+                             const closure::Reached& failure, const drivers::Callable& last);
   void blame_invariant(report::Defect& d, const closure::Site& site,
                        const drivers::Callable& invariant);
 
   const programs::Project& project_;
-  const Labeller& labeller_;
+  const blame::Labeller& labeller_;
   callers::Api api_;
   Attempt attempt_;
   std::optional<cage::Scratch> scratch_{};  // of the drivers, if there is no JVM

@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-#include <heapsum/apps/check/callers.hpp>
+#include <heapsum/apps/check/brief_scans.hpp>
 #include <heapsum/apps/check/check.hpp>
 #include <heapsum/jvm/replay.hpp>
 #include <heapsum/programs/project.hpp>
@@ -50,6 +50,8 @@ struct Settings {
   /// After each pass it gets the methods whose coverage has changed, and the laws.
   std::function<void(const report::ScanFindings&)> on_interim{};
   std::shared_ptr<Jvms> jvms{};  // that outlive the scan; null: it starts its own
+  /// The caller keeps all rules for iterators and null. Otherwise it only calls next where hasNext would be true.
+  bool is_careful = false;
 };
 
 /// The timeout counts from `begin`.
@@ -57,7 +59,8 @@ report::ScanFindings scanned(const programs::Project& project, const Settings& s
                              task::Clock::time_point begin, cluster::Job* job = nullptr);
 
 /// Returns brief scans of the methods of a Java list, for `check`. They take a part of the budget, whose timeout counts from now.
-std::unique_ptr<check::Callers> callers_of(const programs::TargetList& list, Settings settings);
+std::unique_ptr<check::BriefScans> brief_scans_of(const programs::TargetList& list,
+                                                  Settings settings);
 
 /// Decides the laws of the project on symbolic objects, for `check --property laws`. The error is ready to print.
 Result<report::CheckFindings, std::string> laws_checked(const programs::Project& project,

@@ -49,6 +49,9 @@ std::optional<Ran> run(const syntax::Program& program, const semantics::InputHea
 /// By exact calls a hash table has the input's number of bins, and what calls cannot make without asking a stub is made by fields.
 enum class Collections : std::uint8_t { by_fields, by_exact_calls, by_calls };
 
+/// The side that the labels blame for the exception of a test.
+enum class Fault : std::uint8_t { of_program, refused_call, null_argument };
+
 struct Test {
   std::string name;                    // among the tests of its method none has the same
   std::vector<std::string> condition;  // of all inputs that go the same way
@@ -59,6 +62,7 @@ struct Test {
   /// Only beside tests by calls: what a JVM saw it take, as in jvm::TestRun, and whether it goes into the class with reflection.
   std::set<std::string> goals{};
   bool is_forged = false;
+  Fault fault = Fault::of_program;  // if it throws
   [[nodiscard]] bool is_defect() const { return ran.kind != semantics::OutcomeKind::returned; }
 };
 

@@ -68,7 +68,7 @@ class Relays {
     classes.reserve(names_.size());
     for (const auto& [member, name] : names_) classes.push_back(name);
     std::ranges::sort(classes);
-    how.callers = nullptr;
+    how.scans = nullptr;
     how.has_built_inputs = false;
     how.accepted.calls = false;
     how.failing.reset();

@@ -7,7 +7,7 @@
 #include <heapsum/java/resolve.hpp>
 #include <heapsum/lower/lower.hpp>
 
-#include "labels/cause.hpp"
+#include <heapsum/blame/cause.hpp>
 
 namespace heapsum::check {
 
@@ -17,10 +17,11 @@ using Values = std::vector<java::Value>;
 
 bool recurses_in_users_code(const java::JavaView& view, const semantics::Config& cut) {
   std::set<syntax::MethodId> active;
-  return std::ranges::any_of(
-      active_methods(view.program(), cut, cut.outcome().where), [&](const explore::Active& call) {
-        return view.is_users(view.program()[call.in].body) && !active.insert(call.in).second;
-      });
+  return std::ranges::any_of(blame::active_methods(view.program(), cut, cut.outcome().where),
+                             [&](const explore::Active& call) {
+                               return view.is_users(view.program()[call.in].body) &&
+                                      !active.insert(call.in).second;
+                             });
 }
 
 /// Returns what a collection, an array or another object of java.util holds, at any depth.

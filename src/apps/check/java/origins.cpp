@@ -7,6 +7,7 @@
 #include <system_error>
 #include <vector>
 
+#include <heapsum/apps/check/sources.hpp>
 #include <heapsum/base/repository.hpp>
 #include <heapsum/classfile/descriptor.hpp>
 
@@ -209,6 +210,18 @@ std::map<std::string, report::SourceFile> source_files(const programs::Targets& 
     if (path && is_file(*path)) all.emplace(name, source_file(*path));
   }
   return all;
+}
+
+std::map<std::string, report::SourceFile> sources_in(const programs::Project& project,
+                                                     const std::set<std::string>& files) {
+  report::CheckFindings findings;
+  for (const std::string& file : files) findings.properties.emplace_back().where.file = file;
+  return source_files(project, findings);
+}
+
+std::string openable_path(const programs::Project& project, const std::string& file) {
+  const auto sources = sources_in(project, {file});
+  return sources.empty() ? file : sources.begin()->second.path;
 }
 
 }  // namespace heapsum::check

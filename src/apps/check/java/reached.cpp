@@ -53,13 +53,13 @@ bool has_no_callees(const programs::TargetList& list, const programs::Entry& ent
 
 }  // namespace
 
-void label_reached(const Callers& callers, Defect& defect) {
-  for (const ReachedBug& bug : callers.bugs())
+void label_reached(const BriefScans& scans, Defect& defect) {
+  for (const ReachedBug& bug : scans.bugs())
     if (verdict::is_same_failure(defect, bug.defect)) verdict::label_by_calls(defect, {bug.defect});
 }
 
 bool are_calls_an_opinion(const Settings& settings) {
-  return settings.callers != nullptr && settings.has_second_opinion && settings.admits_all_calls;
+  return settings.scans != nullptr && settings.has_second_opinion && settings.admits_all_calls;
 }
 
 std::vector<Defect> failures_by_calls(const Supply& supply, std::size_t method,
@@ -67,7 +67,7 @@ std::vector<Defect> failures_by_calls(const Supply& supply, std::size_t method,
   std::vector<Defect> all;
   if (!are_calls_an_opinion(settings)) return all;
   const programs::Entry entry = entry_at(supply, method);
-  for (const ReachedBug& bug : settings.callers->bugs())
+  for (const ReachedBug& bug : settings.scans->bugs())
     if (bug.entry == entry && bug.defect.is_on_jvm && !bug.defect.is_endless_loop() &&
         !settings.ignored.contains(bug.defect.kind))
       all.push_back(bug.defect);
@@ -81,22 +81,21 @@ bool may_be_decided_by_calls(const Supply& supply, std::size_t method, const Set
 
 void add_reached(const Supply& supply, const Settings& settings,
                  std::vector<CheckedMethod>& checked) {
-  if (settings.callers == nullptr) return;
+  if (settings.scans == nullptr) return;
   const auto suspects = [&] {
     std::set<programs::Entry> all;
     for (std::size_t at = 0; at < checked.size(); ++at) {
       verdict::Table& table = checked[at].table;
       if (table.confirmed().empty()) continue;
-      for (const ReachedBug& bug : settings.callers->bugs())
-        table.add(verdict::ByCalls{bug.defect});
+      for (const ReachedBug& bug : settings.scans->bugs()) table.add(verdict::ByCalls{bug.defect});
       if (std::ranges::any_of(table.confirmed(), is_unreached, &verdict::Confirmed::defect))
         all.insert(entry_at(supply, at));
     }
     return all;
   };
   if (!settings.calls && !suspects().empty() && pass::kScanOfSuspects.runs()) {
-    settings.callers->sample({});
-    settings.callers->search(suspects());
+    settings.scans->sample({});
+    settings.scans->search(suspects());
     suspects();
   }
   for (std::size_t at = 0; at < checked.size(); ++at)
@@ -111,8 +110,8 @@ void add_reached(const Supply& supply, const Settings& settings,
 }
 
 void mark_excused(const Settings& settings, const std::vector<Defect*>& defects) {
-  if (!settings.failing || (settings.callers == nullptr && !settings.has_built_inputs)) return;
-  if (settings.callers != nullptr) settings.callers->mark_known(defects);
+  if (!settings.failing || (settings.scans == nullptr && !settings.has_built_inputs)) return;
+  if (settings.scans != nullptr) settings.scans->mark_known(defects);
   for (Defect* d : defects)
     d->is_warning =
         d->is_known || !settings.failing->contains(d->label.value_or(Label::unreached_state));

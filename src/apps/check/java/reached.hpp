@@ -2,7 +2,7 @@
 // Joins the defects of paths with the bugs that calls reach, and applies --fail-on and the baseline.
 #pragma once
 
-#include <heapsum/apps/check/callers.hpp>
+#include <heapsum/apps/check/brief_scans.hpp>
 #include <heapsum/apps/check/check.hpp>
 
 #include "method.hpp"
@@ -14,7 +14,7 @@ namespace heapsum::check {
 programs::Entry entry_at(const Supply& supply, std::size_t method);
 
 /// Labels the defect as a bug if the calls so far have reached it.
-void label_reached(const Callers& callers, report::Defect& defect);
+void label_reached(const BriefScans& scans, report::Defect& defect);
 
 /// Seeded calls are a second opinion.
 bool are_calls_an_opinion(const Settings& settings);

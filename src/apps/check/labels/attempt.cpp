@@ -17,7 +17,7 @@ namespace heapsum::check {
 namespace {
 
 constexpr std::chrono::seconds kLongestReplay{10};
-constexpr Work kLeastEffort = 20;
+constexpr Work kLeastEffort = 20, kWorkOfAsking = 300'000;
 constexpr int kMostLowerings = 8;
 // An endless run on known values has to be cut within the limit on work, or nobody looks at it.
 constexpr std::uint32_t kDeepestStack = 100, kMostIterations = 1100;
@@ -108,14 +108,46 @@ Attempted attempt_driver(const drivers::Drivers& drivers, const drivers::Driver&
   Attempt on_values = attempt;
   on_values.how.limits.symbolic_null = on_values.how.limits.symbolic_alias = false;
   on_values.how.merge = explore::Merge::none;
+  // The label of a `throw` may depend on the calls.
+  if (attempt.is_wanted)
+    on_values.is_wanted = [&](const report::Defect& d) {
+      if (!d.cause || !d.cause->is_by_throw) return attempt.is_wanted(d);
+      report::Defect by_calls = d;
+      by_calls.scenario.calls = driver.calls(driver.draws_in(d.scenario));
+      return attempt.is_wanted(by_calls);
+    };
   Attempted all = within_memory(
       [&] { return hunt_in(*drivers.target(driver), on_values, {.is_driver = true}).result; });
+  std::erase_if(all.defects, [&](const report::Defect& d) {
+    return !is_careful(drivers, driver, driver.draws_in(d.scenario), attempt);
+  });
   for (report::Defect& d : all.defects) {
     const jvm::Draws draws = driver.draws_in(d.scenario);
     d.scenario.statements = driver.java(draws, drivers::Notation::statements);
+    d.scenario.calls = driver.calls(draws);
     d.made_by = driver.java(draws, drivers::Notation::calls);
   }
   return all;
+}
+
+bool is_careful(const drivers::Drivers& drivers, const drivers::Driver& driver,
+                const jvm::Draws& draws, const Attempt& attempt) {
+  if (attempt.rules.empty()) return true;
+  const auto would_be_true = [&](std::size_t move, const callers::Call& test) {
+    const auto asking = driver.asking(draws, move, test);
+    if (!asking) return true;
+    Attempt brief{.how = attempt.how,
+                  .deadline = attempt.deadline,
+                  .patience = attempt.patience,
+                  .is_library = attempt.is_library,
+                  .is_wanted = [](const report::Defect&) { return false; }};
+    brief.how.budget.bookmark = nullptr;
+    brief.how.budget.max_work = brief.how.budget.work_share = kWorkOfAsking;
+    const Attempted ran = attempt_driver(drivers, *asking, brief);
+    return ran.complete > 0 || ran.is_stopped || ran.is_bounded || !ran.obstacle.empty();
+  };
+  return !drivers.breach(driver.calls(draws),
+                         {.rules = attempt.rules, .would_be_true = would_be_true});
 }
 
 }  // namespace heapsum::check

@@ -11,7 +11,7 @@
 
 #include <heapsum/semantics/operators.hpp>
 
-#include "cause.hpp"
+#include <heapsum/blame/cause.hpp>
 
 namespace heapsum::check {
 
@@ -102,7 +102,7 @@ class LoopWatch {
     const auto& jump = std::get<syntax::Goto>(program_[*jump_].node);
     const ExprId head =
         std::get<syntax::Blocks>(program_[jump.blocks].node).blocks[jump.target].body;
-    std::vector<explore::Active> stack = active_methods(program_, c, head);
+    std::vector<explore::Active> stack = blame::active_methods(program_, c, head);
     std::vector<Cell> state = state_of(c, program_[stack[0].in]);
     const bool repeats = state == saved_;
     is_over_ = repeats || state.size() > kMostValues;

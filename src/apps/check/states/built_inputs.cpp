@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/apps/check/callers.hpp>
-#include <heapsum/callers/protocol.hpp>
+#include <heapsum/apps/check/brief_scans.hpp>
+#include <heapsum/callers/judge.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/drivers/sequence_driver.hpp>
 #include <heapsum/report/built.hpp>
@@ -27,21 +27,6 @@ bool has_run(const programs::Entry& entry, const classfile::Method& m,
          (m.code && std::ranges::any_of(m.code->line_numbers, [&](const classfile::LineNumber& at) {
             return found.lines.contains({entry.owner, at.line});
           }));
-}
-
-/// The generated statement calls a constructor of the class.
-bool constructs(const std::string& of_class, const std::string& statement) {
-  constexpr std::string_view kNew = "new ";
-  const std::string simple = "." + of_class.substr(of_class.find_last_of("/$") + 1);
-  for (std::size_t at = statement.find(kNew); at != std::string::npos;
-       at = statement.find(kNew, at)) {
-    at += kNew.size();
-    const std::size_t end = statement.find_first_of("<([", at);
-    if (end != std::string::npos && statement[end] != '[' &&
-        ("." + statement.substr(at, end - at)).ends_with(simple))
-      return true;
-  }
-  return false;
 }
 
 }  // namespace
@@ -147,7 +132,7 @@ void BuiltInputs::merge_abstract_classes() {
 }
 
 std::vector<CheckedMethod> BuiltInputs::check() {
-  if (settings_.callers != nullptr && settings_.has_second_opinion) settings_.callers->sample({});
+  if (settings_.scans != nullptr && settings_.has_second_opinion) settings_.scans->sample({});
   task::Reporter reporter(settings_.on_progress, classes_.size());
   std::size_t left = classes_.size();
   for (auto& [owner, rows] : classes_) {
@@ -299,7 +284,7 @@ void BuiltInputs::add_bug(report::Defect bug, verdict::Confirmed::By by, Row& to
 
 /// They go beyond the bounds, and into the members that the search left out. They support no verdict.
 void BuiltInputs::add_seeded_calls() {
-  if (settings_.callers == nullptr || !settings_.has_second_opinion ||
+  if (settings_.scans == nullptr || !settings_.has_second_opinion ||
       !list_.project->wanted().unknown.empty())
     return;
   const auto has_bug = [](const Row& row) { return !row.table.confirmed().empty(); };
@@ -309,29 +294,32 @@ void BuiltInputs::add_seeded_calls() {
       if (row.table.verdict() == report::Verdict::inconclusive &&
           std::ranges::none_of(rows, has_bug))
         open.insert(row.entry);
-  settings_.callers->search(open);
-  for (const ReachedBug& bug : settings_.callers->bugs())
+  settings_.scans->search(open);
+  for (const ReachedBug& bug : settings_.scans->bugs())
     for (auto& [owner, rows] : classes_) {
       const auto row = std::ranges::find(rows, bug.entry, &Row::entry);
       const bool is_inherited = bug.entry.owner == owner && !rows.empty() &&
                                 bug.entry.method != kMainOfClass && !has_entry() &&
                                 std::ranges::count(stateless_.methods, bug.entry) == 0;
       if ((row != rows.end() || is_inherited) &&
-          !selection_.excludes(bug.entry.owner, bug.entry.method) && is_careful(bug.defect, owner))
+          !selection_.excludes(bug.entry.owner, bug.entry.method) && admits(bug.defect, owner))
         add_bug(bug.defect, verdict::Confirmed::By::calls, row != rows.end() ? *row : rows[0]);
     }
 }
 
-/// Seeded calls keep the rules for null and for iterators already.
-bool BuiltInputs::is_careful(const report::Defect& by_calls, const std::string& owner) {
-  for (const std::string& node : callers::nodes_allocated_by(searcher_->api(), owner)) {
-    if (std::ranges::none_of(by_calls.made_by, std::bind_front(constructs, node))) continue;
-    if (std::ranges::count(grounds_.trusted, "encapsulated", &report::TrustedFact::name) == 0)
-      grounds_.trusted.insert(
-          {"encapsulated", "callers construct no node: new " + drivers::short_name(node)});
-    return false;
-  }
-  return true;
+/// The brief scans have judged the other rules, but do not know the structure. A fact that excludes a failure is printed.
+bool BuiltInputs::admits(const report::Defect& by_calls, const std::string& owner) {
+  const callers::Calls& calls = by_calls.scenario.calls;
+  const auto breach = callers::breach(searcher_->api(), calls, {{callers::Rule::nodes}, owner});
+  if (!breach) return true;
+  const callers::Call& call = calls[breach->call];
+  const std::string of = drivers::short_name(call.owner);
+  if (std::ranges::count(grounds_.trusted, "encapsulated", &report::TrustedFact::name) == 0)
+    grounds_.trusted.insert(
+        {"encapsulated", call.name == "<init>"
+                             ? "callers construct no node: new " + of
+                             : fmt::format("callers write no field: {}.{}", of, call.name)});
+  return false;
 }
 
 std::string BuiltInputs::name_of(const programs::Entry& entry) const {

@@ -35,7 +35,7 @@ class BuiltInputs {
   void check_class(const std::string& owner, std::vector<Row>& rows, std::size_t classes_left);
   [[nodiscard]] verdict::Table table_of(const Row& row, const closure::Evidence& found) const;
   [[nodiscard]] report::Defect as_bug(report::Defect bug, const std::string& owner) const;
-  bool is_careful(const report::Defect& by_calls, const std::string& owner);
+  bool admits(const report::Defect& by_calls, const std::string& owner);
   void add_bug(report::Defect bug, verdict::Confirmed::By by, Row& to) const;
   void add_seeded_calls();
   [[nodiscard]] std::string name_of(const programs::Entry& entry) const;

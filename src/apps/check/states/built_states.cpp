@@ -5,7 +5,6 @@
 #include <filesystem>
 
 #include <heapsum/apps/check/attempt.hpp>
-#include <heapsum/apps/check/labels.hpp>
 #include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/closure/closure.hpp>
 #include <heapsum/verdict/findings.hpp>

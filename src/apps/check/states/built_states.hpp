@@ -22,7 +22,7 @@ class CheckSearcher {
   StateSearcher* operator->() { return &searcher_; }
 
  private:
-  Labeller labeller_;
+  blame::Labeller labeller_;
   StateSearcher searcher_;
 };
 

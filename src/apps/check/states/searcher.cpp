@@ -12,7 +12,7 @@ constexpr std::uint32_t kUnwindOfTrace = closure::kMostNodes + 2;
 
 }  // namespace
 
-StateSearcher::StateSearcher(const programs::Project& project, const Labeller& labeller,
+StateSearcher::StateSearcher(const programs::Project& project, const blame::Labeller& labeller,
                              callers::Access access, Attempt attempt)
     : project_(project),
       labeller_(labeller),
@@ -39,14 +39,14 @@ closure::Evidence StateSearcher::search(closure::Request request, task::Deadline
   request.budget = attempt_.how.budget.until(end);
   request.is_library = attempt_.is_library;
   if (!request.blame) request.blame = std::bind_front(&StateSearcher::blame, this);
-  request.replay = std::bind_front(&StateSearcher::replayed, this);
+  request.replay = std::bind_front(&StateSearcher::replayed, this, request.aim);
   const cage::Scratch folder = cage::temporary_folder();
   return closure::close(api_, drivers::Drivers(api_, project_.place(), {}, folder.path()), request);
 }
 
 closure::Blame StateSearcher::blame(const report::Cause& cause) const {
   return {label(cause), labeller_.parameters_behind(cause), labeller_.is_documented(cause),
-          labeller_.is_suppressed(cause)};
+          labeller_.is_suppressed(cause), labeller_.thrower_of(cause)};
 }
 
 closure::Replayed StateSearcher::example(const drivers::Driver& driver, const closure::Site& site) {
@@ -71,8 +71,10 @@ report::Label StateSearcher::label(const report::Cause& cause) const {
 }
 
 /// A running JVM copies a folder only once, so each driver gets its own.
-closure::Replayed StateSearcher::replayed(const drivers::Driver& driver, const closure::Site& site,
+closure::Replayed StateSearcher::replayed(closure::Aim aim, const drivers::Driver& driver,
+                                          const closure::Reached& failure,
                                           const drivers::Callable& last) {
+  const closure::Site& site = failure.site;
   if (folder_.empty())
     folder_ = attempt_.java != nullptr ? attempt_.java->new_folder()
                                        : scratch_.emplace(cage::temporary_folder()).path();
@@ -85,17 +87,21 @@ closure::Replayed StateSearcher::replayed(const drivers::Driver& driver, const c
                           .value()
                           .method->flags.is_private();
   Attempt attempt = attempt_;
+  if (aim == closure::Aim::any_failure)
+    attempt.rules = {callers::Rule::moves, callers::Rule::iterators};
   if (is_private) attempt.java = nullptr;
   if (attempt.java != nullptr) attempt.java->use(drivers.class_path());
   attempt.is_wanted = [&](const report::Defect& d) {
     if (!d.cause) return false;
     if (is_invariant) return !d.cause->thrown.empty();
     if (site.thrown.empty()) return d.cause->thrown.empty();
-    return closure::site_of(*d.cause) == site && label(*d.cause) == report::Label::unreached_state;
+    return closure::site_of(*d.cause) == site &&
+           (failure.is_of_plain_loop || label(*d.cause) == report::Label::unreached_state);
   };
   Attempted found = attempt_driver(drivers, driver, attempt);
   const auto at = std::ranges::find_if(found.defects, attempt.is_wanted);
   if (at == found.defects.end()) return {{}, found.work};
+  at->cause->is_of_plain_loop = failure.is_of_plain_loop;
   if (is_invariant) blame_invariant(*at, site, last);
   if (is_private) at->why_no_jvm = "a JVM lets no caller run a private invariant";
   return {std::move(*at), found.work};

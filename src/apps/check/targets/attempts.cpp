@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/apps/check/labels.hpp>
+#include <heapsum/apps/check/sources.hpp>
 
 #include <heapsum/report/describe.hpp>
 #include <heapsum/task/lowering_account.hpp>

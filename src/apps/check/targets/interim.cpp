@@ -42,7 +42,7 @@ void Interim::add(std::size_t at, const programs::Target& target,
   outline.methods.push_back({.program = {}, .java = target.java, .encoding = target.encoding});
   if (outline.java) label_all(outline, project, found);
   for (report::Defect& d : found.defects) {
-    if (settings_.callers != nullptr) label_reached(*settings_.callers, d);
+    if (settings_.scans != nullptr) label_reached(*settings_.scans, d);
     if (project != nullptr) relocate(*project, target, d);
   }
   pass_on(std::move(found.defects), outline);

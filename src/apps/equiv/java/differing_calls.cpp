@@ -83,15 +83,27 @@ bool are_different(const CallEnd& a, const CallEnd& b) {
   return either_is(unordered) ? a.elements != b.elements : a.text != b.text;
 }
 
-std::string callee_of(const JavaStatement& s) { return s.text.substr(0, s.text.find('(')); }
+/// Returns the call that gives the value of the statement with this index; null if it only shows a variable.
+const callers::Call* call_at(const calls::Sequence& sequence, std::size_t statement) {
+  const auto own =
+      std::ranges::equal_range(sequence.calls, statement, {}, &callers::Call::statement);
+  return own.empty() ? nullptr : &own.back();
+}
+
+bool is_same_observer(const callers::Call* a, const callers::Call* b) {
+  return a != nullptr && b != nullptr && a->name == b->name && a->has_receiver && b->has_receiver &&
+         a->operands[0].call == b->operands[0].call;
+}
 
 /// Only an observer that is called several times, such as `poll`, may change the object. So the others are left out.
-std::vector<std::string> calls_up_to(const std::vector<const JavaStatement*>& earlier,
-                                     const JavaStatement& last) {
+std::vector<std::string> calls_up_to(const calls::Sequence& sequence,
+                                     const std::vector<std::size_t>& earlier, std::size_t last) {
   std::vector<std::string> all;
-  for (const JavaStatement* s : earlier)
-    if (s->role != Role::observer || callee_of(*s) == callee_of(last)) all.push_back(s->text);
-  all.push_back(last.text);
+  for (const std::size_t n : earlier)
+    if (sequence.statements[n].role != Role::observer ||
+        is_same_observer(call_at(sequence, n), call_at(sequence, last)))
+      all.push_back(sequence.statements[n].text);
+  all.push_back(sequence.statements[last].text);
   return all;
 }
 
@@ -143,8 +155,9 @@ bool differ_inside(DifferingCalls& found, std::size_t n, std::vector<std::string
     const CallEnd before = end_of_reading(was->seen, found.sequence),
                   after = end_of_reading(now->seen, found.sequence);
     if (!are_different(before, after)) continue;
-    found.accessors = steps_to(*was, before.text + " " + after.text, found);
-    lines.insert(lines.end(), found.accessors.begin(), found.accessors.end());
+    found.accessors = was->methods;
+    std::ranges::move(steps_to(*was, before.text + " " + after.text, found),
+                      std::back_inserter(lines));
     found.difference = shown_difference(lines, before, after);
     // No reading of the old version says that an object is not shared, but its test has to.
     if (before.kind == CallEnd::Kind::object && after.kind == CallEnd::Kind::shared) {
@@ -164,27 +177,28 @@ std::optional<DifferingCalls> first_difference(const calls::Sequence& sequence,
   if (!was || !now) return {};
   DifferingCalls found{sequence, *was, *now};
   std::optional<DifferingCalls> inside;
-  std::vector<const JavaStatement*> earlier;
+  std::vector<std::size_t> earlier;
   std::size_t n = 0;
-  for (const JavaStatement& s : sequence.statements) {
-    if (s.role == Role::setup) {
-      earlier.push_back(&s);
+  for (std::size_t at = 0; at < sequence.statements.size(); ++at) {
+    const Role role = sequence.statements[at].role;
+    if (role == Role::setup) {
+      earlier.push_back(at);
       continue;
     }
     const CallEnd before = end_of_call(*was, n, sequence), after = end_of_call(*now, n, sequence);
-    std::vector<std::string> lines = calls_up_to(earlier, s);
-    const std::string callee = s.role == Role::observer ? callee_of(s) : "";
-    found.observer = callee.substr(callee.rfind('.') + 1);
-    if (are_different(before, after)) {
-      return DifferingCalls{sequence, *was, *now, shown_difference(lines, before, after),
-                            found.observer};
-    }
+    std::vector<std::string> lines = calls_up_to(sequence, earlier, at);
+    const callers::Call* call = call_at(sequence, at);
+    found.observer.reset();
+    if (role == Role::observer) found.observer = call == nullptr ? "" : call->name;
+    if (are_different(before, after))
+      return DifferingCalls{sequence,       *was,
+                            *now,           shown_difference(lines, before, after),
+                            found.observer, calls::calls_in(sequence, at + 1, *was)};
     lines.pop_back();
-    if (!inside && differ_inside(found, n, std::move(lines))) inside = found;
+    if (!inside && differ_inside(found, n, std::move(lines)))
+      inside.emplace(found).calls = calls::calls_in(sequence, at + 1, *was);
     if (n++ >= std::min(was->seen.size(), now->seen.size())) break;
-    if (s.role == Role::tested ||
-        (before.kind != CallEnd::Kind::without_value && s.text.ends_with(')')))
-      earlier.push_back(&s);
+    if (role == Role::tested || before.kind != CallEnd::Kind::without_value) earlier.push_back(at);
   }
   return inside;
 }

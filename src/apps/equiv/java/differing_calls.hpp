@@ -14,9 +14,10 @@ struct DifferingCalls {
   calls::Sequence sequence{};
   jvm::TestRun before{}, after{};
   report::VersionDifference difference{};  // has the calls up to the first result that differs
-  std::string observer{};  // the name of the method with that result, unless it is a tested call
-  std::vector<std::string>
-      accessors{};  // the last lines of the difference, if it lies inside that result
+  /// The name of the observer with that result, which is empty for a variable. A tested call has none.
+  std::optional<std::string> observer{};
+  callers::Calls calls{};   // up to that result, with their outcomes in the old version
+  std::string accessors{};  // as Reading::methods, if the difference lies inside that result
 };
 
 inline constexpr const char* kDoesNotEnd = "does not end";

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include <heapsum/analysis/jdk.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
 #include "differing_calls.hpp"
@@ -54,17 +55,17 @@ std::vector<CalledSubject> entries_for(const Subject& subject, std::size_t n, ca
   return all;
 }
 
-bool has_call_of(const std::string& line, const programs::Entry& entry) {
-  const std::string name = entry.method.substr(0, entry.method.find('('));
-  if (name != "<init>") return line.find("." + name + "(") != std::string::npos;
-  const std::string simple = entry.owner.substr(entry.owner.find_last_of("/$") + 1);
-  return line.find("new " + simple + "(") != std::string::npos ||
-         line.find("." + simple + "(") != std::string::npos;
+/// The call may run the method by dispatch, through a bridge, or through an overload that passes its arguments on.
+bool may_run(const callers::Call& call, const programs::Entry& entry) {
+  if (call.name == "<init>")
+    return call.owner == entry.owner && entry.method.starts_with("<init>(");
+  return !call.is_field() && entry.method.starts_with(call.name + "(");
 }
 
 bool is_in_setup(const programs::Entry& entry, const calls::Sequence& sequence) {
-  return std::ranges::any_of(sequence.statements, [&](const drivers::JavaStatement& s) {
-    return s.role == drivers::Role::setup && has_call_of(s.text, entry);
+  return std::ranges::any_of(sequence.calls, [&](const callers::Call& call) {
+    return sequence.statements.at(call.statement).role == drivers::Role::setup &&
+           may_run(call, entry);
   });
 }
 
@@ -144,8 +145,7 @@ class PooledComparison {
     const calls::Divergence own = divergence(method.entry);
     return (other.name == calls.observer &&
             before_.api.hierarchy().is_below(method.entry.owner, other.owner)) ||
-           std::ranges::any_of(calls.accessors,
-                               [&](const std::string& line) { return has_call_of(line, entry); }) ||
+           analysis::is_among(other.name, calls.accessors) ||
            (own.has_equal_start && !own.is_own && divergence(entry).is_own &&
             is_caused_in_setup(calls, entry));
   }
@@ -269,13 +269,16 @@ class PooledComparison {
     std::map<Weakness, int> tried;
     for (const DifferingCalls& suspect : suspects) {
       if (!shows(suspect, method) ||
-          !is_careful(suspect.sequence, suspect.observer, versions_, settings_, before_.api))
+          !counts_as_built({suspect.sequence, suspect.calls, suspect.observer}, versions_,
+                           settings_, before_.api))
         continue;
       const Weakness weakness(observer_in(suspect, method).has_value(),
                               suspect.difference.is_likely_fix);
       if (!would_improve(method, weakness) || ++tried[weakness] > kMostSuspects) continue;
       if (const auto least = both.confirmed(suspect, guide);
           least &&
+          counts_as_built({least->sequence, least->calls, least->observer}, versions_, settings_,
+                          before_.api) &&
           (least->sequence.entry == method.entry || is_in_setup(method.entry, least->sequence)))
         found_.by_subject[method.subject] = {
             least->difference,

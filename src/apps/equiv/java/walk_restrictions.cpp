@@ -55,8 +55,7 @@ void add_static_state(callers::Api& api, const Versions& versions, std::set<std:
 
 jvm::WalkRestrictions walk_restrictions(const Versions& versions, const programs::Wanted& wanted,
                                         const Settings& settings, BothApis apis) {
-  jvm::WalkRestrictions all{.compares_only_results = settings.compared == Compared::result,
-                            .iterates_carefully = settings.has_built_inputs};
+  jvm::WalkRestrictions all{.compares_only_results = settings.compared == Compared::result};
   for (callers::Api* api : {&apis.before, &apis.after}) {
     if (!wanted.unknown.empty()) add_unknown_methods(*api, wanted.unknown, all.unknown);
     if (all.compares_only_results || !settings.ignored.empty())

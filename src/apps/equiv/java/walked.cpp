@@ -33,6 +33,9 @@ class WalkedComparison {
     wish.strings = both_.hints.strings;
     wish.numbers = both_.hints.numbers;
     wish.restrictions = both_.restrictions;
+    if (both_.settings.has_built_inputs)
+      wish.iterators =
+          callers::iterator_table(both_.api, wish.members, callers::Iteration::careful);
     for (; wish.work > 0 && settled_.size() < by_name_.size() && !patience_.is_expired();
          wish.aim = Aim::as_before) {
       const jvm::Fuzzed found = both_.before.walk(wish, patience_);
@@ -68,7 +71,8 @@ class WalkedComparison {
     if (suspects.empty() || settled_.contains(suspects[0])) return;
     calls::Sequence sequence = calls::sequence_of(walk);
     sequence.entry.owner = of_class;
-    if (!is_careful(sequence, {}, both_.versions, both_.settings, both_.api)) return;
+    if (!counts_as_built({sequence, sequence.calls}, both_.versions, both_.settings, both_.api))
+      return;
     const auto was = both_.before.varied_run(sequence, patience_);
     const auto now = was ? both_.after.varied_run(sequence, patience_) : std::nullopt;
     const auto difference = now ? last_difference(sequence, *was, *now) : std::nullopt;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "careful.hpp"
 
-#include <heapsum/callers/protocol.hpp>
+#include <heapsum/callers/judge.hpp>
 #include <heapsum/callers/structures.hpp>
 #include <heapsum/calls/walks.hpp>
 #include <heapsum/programs/selection.hpp>
@@ -10,14 +10,15 @@
 
 namespace heapsum::equiv {
 
-bool is_careful(const calls::Sequence& sequence, const std::string& last, const Versions& versions,
-                const Settings& settings, callers::Api& api) {
+bool counts_as_built(const ShownDifference& shown, const Versions& versions,
+                     const Settings& settings, callers::Api& api) {
   if (!versions.built) return true;
+  const calls::Sequence& sequence = shown.sequence;
   const programs::Entry& entry = sequence.entry;
   programs::Wanted wanted{};
   wanted.exclude = settings.excluded;
   const programs::Entry end = sequence.walk ? calls::entry_of(sequence.walk->calls.back()) : entry;
-  const std::string& method = last.empty() ? end.method : last;
+  const std::string method = shown.observer.value_or(end.method);
   const programs::Selection selection(wanted);
   if (selection.excludes(end.owner, method) || selection.excludes(entry.owner, method))
     return false;
@@ -26,18 +27,8 @@ bool is_careful(const calls::Sequence& sequence, const std::string& last, const 
       api.hierarchy().method(entry.owner, entry.method.substr(0, cut), entry.method.substr(cut));
   if (!sequence.walk && place && callers::is_stateless(api, *place->owner->file, *place->method))
     return entry.method != "main([Ljava/lang/String;)V";
-  if (!versions.built->has(entry.owner)) return false;
-  // Only walks keep the rules for iterators, and both kinds of calls may construct a node.
-  for (const std::string& node : callers::nodes_allocated_by(api, entry.owner))
-    if (sequence.walk ? sequence.walk->code.find(node + ".<init>") != std::string::npos
-                      : entry.method.find("L" + node + ";") < entry.method.find(')'))
-      return false;
-  return sequence.walk ||
-         std::ranges::none_of(sequence.statements, [&](const drivers::JavaStatement& s) {
-           return s.role != drivers::Role::observer && s.descriptor.starts_with('L') &&
-                  callers::is_iterator(api.hierarchy(),
-                                       s.descriptor.substr(1, s.descriptor.size() - 2));
-         });
+  return versions.built->has(entry.owner) &&
+         !callers::breach(api, shown.calls, {.structure = entry.owner});
 }
 
 }  // namespace heapsum::equiv

@@ -134,9 +134,8 @@ class PairSearches {
     const auto driver =
         drivers::trace_test(before_->api, owner, calls, drivers::ElementClass::integer);
     if (!driver) return {};
-    const calls::Sequence sequence{.entry = {last.owner, last.name + last.descriptor},
-                                   .driver = *driver,
-                                   .statements = driver->statements(driver->given)};
+    const calls::Sequence sequence =
+        calls::sequence_of({last.owner, last.name + last.descriptor}, {}, *driver);
     const auto found = both.suspects({sequence}).empty() ? std::nullopt : both.stable(sequence);
     if (!found) return {};
     return ShownByCalls{found->difference,

@@ -18,7 +18,7 @@ class Additions {
         java_(targets.java->place().home, targets.java->place().class_path, settings.trust),
         patience_(settings.how.budget.until(settings.latest)) {
     for (const CallTest& test : calls.tests)
-      if (test.fails_on_null) with_null_test_.insert(test.entry);
+      if (test.is_of_null) with_null_test_.insert(test.entry);
   }
 
   /// A test that cannot be measured is kept for a method that has none.

@@ -14,10 +14,11 @@ struct CallTest {
   java::TestMethod source{};
   calls::Goals goals{};
   bool is_defect = false;
-  bool fails_on_null = false;           // it passes null, and expects a NullPointerException
+  bool is_of_null = false;              // it passes null, and expects a NullPointerException
   std::vector<std::string> suffixes{};  // of case_names.hpp
   std::size_t sequence = 0;             // in the pool
   std::vector<std::string> raw{};       // the statements without type arguments, if they differ
+  Fault fault = Fault::of_program;      // if it throws
 };
 
 struct CallTests {

@@ -88,8 +88,8 @@ std::optional<CallTest> recorded_test(callers::Api& api, const drivers::Drivers&
   const auto driver = drivers.make(wish);
   if (!driver) return {};
   const auto target = drivers.target(driver.value());
-  const calls::Sequence sequence{
-      {wish.owner, wish.method}, wish, driver.value(), driver.value().statements(wish.given)};
+  const calls::Sequence sequence =
+      calls::sequence_of({wish.owner, wish.method}, wish, driver.value());
   const auto run = interpreted(*target, sequence, file, api);
   if (!run || !is_deterministic(api, *target->java)) return {};
   CallTest test{sequence.entry, calls::asserting(sequence, *run, api, calls::Thrown::is_expected),

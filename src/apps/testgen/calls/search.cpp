@@ -8,6 +8,7 @@
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/programs/selection.hpp>
 
+#include "../faults.hpp"
 #include "../writing.hpp"
 #include "call_tests.hpp"
 #include "case_names.hpp"
@@ -59,14 +60,6 @@ void drop_redundant(std::vector<CallTest>& tests) {
   std::erase_if(tests, [](const CallTest& test) { return test.goals.empty(); });
 }
 
-bool fails_on_null(const calls::Sequence& sequence, const jvm::TestRun& run) {
-  return "throws " + run.exception == kThrowsOnNull && sequence.wish.has_null &&
-         std::ranges::any_of(sequence.statements, [](const drivers::JavaStatement& s) {
-           return s.text.find("null)") != std::string::npos ||
-                  s.text.find("null,") != std::string::npos;
-         });
-}
-
 /// A walk notices its fault in its last result, which no test asserts if it has varied.
 bool has_lost_its_point(const calls::Sequence& sequence, const jvm::TestRun& run) {
   return sequence.walk && sequence.statements.back().descriptor != "V" && !run.seen.empty() &&
@@ -77,7 +70,7 @@ bool has_lost_its_point(const calls::Sequence& sequence, const jvm::TestRun& run
 void keep_one_null_test(std::vector<CallTest>& tests) {
   std::set<Entry> tested;
   for (CallTest& test : tests)
-    if (test.fails_on_null && !tested.insert(test.entry).second)
+    if (test.is_of_null && !tested.insert(test.entry).second)
       std::erase_if(test.goals,
                     [](const std::string& goal) { return goal.starts_with(kThrowsOnNull); });
 }
@@ -246,7 +239,9 @@ class CallSearch {
       for (std::size_t n = 0; n < all.size(); ++n)
         if (const auto& run = runs[n]; run && all[n].entry == entry)
           tests.push_back({entry, source_of(all[n], *run), run->goals, !run->exception.empty(),
-                           fails_on_null(all[n], *run), suffixes_of(all[n], *run), n});
+                           "throws " + run->exception == kThrowsOnNull && all[n].wish.has_null &&
+                               callers::passes_null(all[n].calls),
+                           suffixes_of(all[n], *run), n});
     for (CallTest& test : tests)
       if (!has_lost_its_point(all[test.sequence], runs[test.sequence].value()))
         for (const std::string& branch : all[test.sequence].shown)
@@ -294,6 +289,10 @@ class CallSearch {
     runs_ = pool_.stable_runs(pool_.sequences(), until(kEndOfRuns));
     if (until(kEndOfRuns).is_cancelled()) run_after_interrupt();
     found_.tests = tests_of(runs_);
+    const Faults faults(*list_.project);
+    for (CallTest& test : found_.tests)
+      if (test.is_defect)
+        test.fault = faults.of(pool_.sequences()[test.sequence], runs_[test.sequence].value());
     found_.branches = pool_.branches();
     const calls::Goals met = found_.goals();
     for (const Entry& entry : found_.entries)

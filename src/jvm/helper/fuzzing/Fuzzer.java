@@ -137,7 +137,8 @@ final class Fuzzer implements Runnable {
         case "unknown" -> wish.restrictions.addUnknown(decoded(1));
         case "static" -> wish.restrictions.statics.add(decoded(1));
         case "results" -> wish.restrictions.comparesOnlyResults = true;
-        case "careful" -> wish.restrictions.iteratesCarefully = true;
+        case "iterator" -> wish.iterators.addMember(decoded(1), Integer.parseInt(request[2]), Boolean.parseBoolean(request[3]));
+        case "transitions" -> wish.iterators.addRow(List.of(request).subList(1, request.length));
         case "null" -> wish.mayPassNull = true;
         case "parts" -> {
           wish.before.addAll(path.subList(0, Integer.parseInt(request[1])));

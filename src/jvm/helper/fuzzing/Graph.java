@@ -21,12 +21,25 @@ final class Graph {
   private static final int MOST_OF_RESULT = 300, MOST_ITERATED = 50, FEW = 8;
   private static final int LONGEST_PATH = 32, LONGEST_TEXT = 200;
 
-  record Reading(int result, String expression, boolean isPrimitive, Value value) {}
+  record Reading(int result, String expression, boolean isPrimitive, Value value, boolean usesIterator, String methods) {}
 
-  /** `route` has the steps from the result. An expression with an effect must be evaluated once. */
-  private record Path(String text, Class<?> declared, String route, boolean hasEffect) {
+  /** `route` has the steps from the result, and `methods` those that they call. An expression with an effect must be evaluated once. */
+  private record Path(String text, Class<?> declared, String route, boolean hasEffect, boolean usesIterator, String methods) {
     Path then(String step, Class<?> type) {
-      return new Path(text + step, type, route + step, false);
+      return new Path(text + step, type, route + step, false, false, step.contains("(") ? with(step.substring(1, step.indexOf('('))) : methods);
+    }
+
+    /** Returns the call of a method without arguments that has an effect. */
+    Path call(String method, Class<?> type, String step) {
+      return new Path(text + "." + method + "()", type, route + step, true, declared == Iterator.class, with(method));
+    }
+
+    Path as(String expression, Class<?> type) {
+      return new Path(expression, type, route, true, usesIterator, methods);
+    }
+
+    private String with(String method) {
+      return methods.isEmpty() ? method : methods + " " + method;
     }
   }
 
@@ -55,23 +68,23 @@ final class Graph {
     result = number;
     first = readings.size();
     isReturned = isOfTestedCall;
-    Path path = new Path("@" + number + "@", declared, "", isCall);
+    Path path = new Path("@" + number + "@", declared, "", isCall, false, "");
     // The root stays unread if the program's code throws or uses up the fuel.
     unread.add(root);
     Probes.runAside(() -> {
       visit(path, root);
       unread.remove(0);
     });
-    if (!unread.isEmpty()) add(path.text, false, new Value(CUT, Fingerprint.ofAll(unread), ""));
+    if (!unread.isEmpty()) add(path, false, new Value(CUT, Fingerprint.ofAll(unread), ""));
     unread.clear();
   }
 
-  private void add(String expression, boolean isPrimitive, Value value) {
-    readings.add(new Reading(result, expression, isPrimitive, value));
+  private void add(Path path, boolean isPrimitive, Value value) {
+    readings.add(new Reading(result, path.text, isPrimitive, value, path.usesIterator, path.methods));
   }
 
   private void add(Path path, char kind, String text) {
-    add(path.text, false, new Value(kind, 0, text));
+    add(path, false, new Value(kind, 0, text));
   }
 
   /** Notes the object as unread if the walk has to stop. */
@@ -85,7 +98,7 @@ final class Graph {
     if (stopsAt(o)) return;
     if (Contents.isPlain(o) || o instanceof Enum) {
       Value shown = Observation.of(o);
-      add(path.text, path.declared.isPrimitive(), shown);
+      add(path, path.declared.isPrimitive(), shown);
       if (shown.kind == 'O') unread.add(o);
     } else if (names.containsKey(o)) {
       add(path, SAME, names.get(o));
@@ -125,8 +138,8 @@ final class Graph {
     if (cast.isEmpty() && !path.hasEffect && path.text.length() <= LONGEST_PATH) return path;
     String stem = view.isArray() ? "array" : view.getSimpleName();
     String name = Character.toLowerCase(stem.charAt(0)) + stem.substring(1) + "_" + ++variables;
-    add(nameOf(view) + " " + name + " = " + cast + path.text, false, new Value(DECLARED, 0, name));
-    return new Path(name, view, path.route, false);
+    add(path.as(nameOf(view) + " " + name + " = " + cast + path.text, view), false, new Value(DECLARED, 0, name));
+    return new Path(name, view, path.route, false, false, path.methods);
   }
 
   private void visitObject(Path path, Object o) {
@@ -138,7 +151,7 @@ final class Graph {
     boolean isEntered = container != null || (own != null && !own.members().isEmpty());
     // Another version may return a collection of the JDK in its place.
     Value summary = container != null && path.declared.getClassLoader() == null ? summaryOf(o) : null;
-    add(path.text, false, summary != null ? summary : new Value(isEntered ? ENTERED : 'O', 0, ""));
+    add(path, false, summary != null ? summary : new Value(isEntered ? ENTERED : 'O', 0, ""));
     Path holder = isEntered ? held(path, own == null ? container : view) : path;
     if (own != null && own.hasIdentity() && !holder.hasEffect) name(holder, o);
     for (String member : own == null ? List.<String>of() : own.members()) {
@@ -183,28 +196,28 @@ final class Graph {
   private void iterate(Path holder, Iterable<?> all) {
     Iterator<?> iterator = all.iterator();
     if (iterator.getClass().getName().matches("java\\.util\\.(?!Linked).*(Hash|Priority|SetN|MapN|Set12).*")) return;
-    String name = held(new Path(holder.text + ".iterator()", Iterator.class, "", true), Iterator.class).text;
+    Path variable = held(holder.call("iterator", Iterator.class, ""), Iterator.class);
     for (int n = 0; n < MOST_ITERATED && !stopsAt(all); n++) {
-      String call = name + ".hasNext()";
+      Path call = variable.call("hasNext", boolean.class, "");
       Object element;
       try {
         boolean hasNext = iterator.hasNext();
         add(call, true, Observation.of(hasNext));
         if (!hasNext) return;
-        call = name + ".next()";
+        call = variable.call("next", Object.class, "[" + n + "]");
         element = iterator.next();
       } catch (RuntimeException e) {
         add(call, false, new Value(THROWN, 0, e.getClass().getSimpleName()));
         return;
       }
-      visit(new Path(call, Object.class, holder.route + "[" + n + "]", true), element);
+      visit(call, element);
     }
     unread.add(all);
   }
 
   private void visitContainer(Path path, Object o, Contents contents) {
     Value summary = contents.summary(o);
-    add(path.text, false, summary);
+    add(path, false, summary);
     if (contents.elements().size() < contents.size()) unread.add(o);
     Class<?> view = o instanceof Map ? Map.class : o instanceof Optional ? Optional.class : o instanceof Map.Entry ? Map.Entry.class
         : List.class.isAssignableFrom(path.declared) ? List.class : o instanceof Collection ? Collection.class
@@ -214,9 +227,10 @@ final class Graph {
     } else if (contents.isSortable(o)) {
       Object sorted = o instanceof Map<?, ?> map ? new TreeMap<>(map) : new TreeSet<>((Collection<?>) o);
       String copy = "new " + sorted.getClass().getName() + "<>(" + cast(path, view) + path.text + ")";
-      visitOrdered(new Path(copy, view, path.route, true), sorted, view, Contents.of(sorted));
+      visitOrdered(path.as(copy, view), sorted, view, Contents.of(sorted));
     } else if (o instanceof Collection && contents.isFlat() && summary.text.length() <= LONGEST_TEXT) {
-      add("java.util.Arrays.toString(" + held(path, view).text + ".stream().map(String::valueOf).sorted().toArray())", false, Value.of(summary.text));
+      Path holder = held(path, view);
+      add(holder.as("java.util.Arrays.toString(" + holder.text + ".stream().map(String::valueOf).sorted().toArray())", String.class), false, Value.of(summary.text));
     } else {
       visit(held(path, view).then(".size()", int.class), contents.size());
     }
@@ -225,7 +239,8 @@ final class Graph {
   private void visitOrdered(Path path, Object o, Class<?> view, Contents contents) {
     Value shown = contents.isFlat() ? Observation.of(o) : Observation.NOTHING;
     if (shown.kind == 'T' || shown.kind == '[') {
-      add(view.isArray() ? "java.util.Arrays.toString(" + cast(path, view) + path.text + ")" : path.text + ".toString()", false, Value.of(shown.text));
+      String text = view.isArray() ? "java.util.Arrays.toString(" + cast(path, view) + path.text + ")" : path.text + ".toString()";
+      add(path.as(text, String.class), false, Value.of(shown.text));
       return;
     }
     Path holder = held(path, view);

@@ -66,11 +66,15 @@ final class Pool {
   static String written(Trial trial, Set<String> goals) {
     StringBuilder all = new StringBuilder(" ").append(trial.failure == null ? "-" : Trial.word(trial.failure));
     trial.writeValues(all);
+    // A sample has no goals, and nobody asks whose fault its exception is.
+    if (trial.failure != null && goals.isEmpty()) all.append(" 0");
+    else if (trial.failure != null) trial.writeFrames(all);
     writeResults(goals, trial.seen, all);
     all.append(' ').append(trial.stateBefore).append(' ').append(trial.stateAfter).append(' ').append(trial.readings().size());
     for (Graph.Reading r : trial.readings())
       all.append(' ').append(r.result()).append(' ').append(URLEncoder.encode(r.expression(), StandardCharsets.UTF_8))
-          .append(r.isPrimitive() ? " 1 " : " 0 ").append(r.value().kind).append(' ').append(r.value());
+          .append(r.isPrimitive() ? " 1 " : " 0 ").append(r.value().kind).append(' ').append(r.value())
+          .append(r.usesIterator() ? " 1 =" : " 0 =").append(URLEncoder.encode(r.methods(), StandardCharsets.UTF_8));
     return all.toString();
   }
 }

@@ -286,6 +286,10 @@ final class Trial {
   void writeFailure(StringBuilder to) {
     to.append(' ').append(word(failure)).append(' ').append(Value.of(message)).append(' ').append(Value.of(subject));
     writeValues(to);
+    writeFrames(to);
+  }
+
+  void writeFrames(StringBuilder to) {
     List<StackTraceElement> frames = new ArrayList<>();
     for (StackTraceElement frame : stack) {
       if (frame.getClassName().contains(Fuzzer.DRIVER)) break;

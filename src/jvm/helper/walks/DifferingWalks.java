@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import java.util.ArrayList;
-import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,48 +18,7 @@ final class DifferingWalks extends Walks {
   private final Set<String> blamed = new HashSet<>(), reported = new HashSet<>();
   private Run second;
   private String found;
-  private Iterators iterators;
-
-  /** The iterators that a careful caller may still use, with the calls that their latest results allow. */
-  private final class Iterators {
-    private final Map<Integer, Set<String>> allowed = new HashMap<>();
-    private long state;
-
-    boolean allow(Term call) {
-      if (!wish.restrictions.iteratesCarefully || !isOnIterator(call)) return true;
-      Set<String> names = allowed.get(call.operands.get(0).number());
-      String name = call.callable.member.getName();
-      return names != null && call.times == 1 && !name.equals("forEachRemaining")
-          && (names.contains(name) || !name.matches("next|nextElement|previous|remove|set"));
-    }
-
-    private boolean isOnIterator(Term call) {
-      return call.callable.hasReceiver() && isIterator(call.callable.owner.raw);
-    }
-
-    private boolean isIterator(Class<?> type) {
-      return Iterator.class.isAssignableFrom(type) || Enumeration.class.isAssignableFrom(type);
-    }
-
-    void note(Term call, Run run) {
-      if (!wish.restrictions.iteratesCarefully) return;
-      if (isOnIterator(call)) follow(call.operands.get(0).number(), call.callable.member.getName(), run);
-      else if (!allowed.isEmpty() && run.state() != state) allowed.clear();
-      if (run.result != null && isIterator(run.result.getClass())) allowed.put(call.number(), new HashSet<>());
-      if (!allowed.isEmpty()) state = run.state();
-    }
-
-    private void follow(int iterator, String name, Run run) {
-      Set<String> names = allowed.get(iterator);
-      if (name.startsWith("has")) {
-        if (Boolean.TRUE.equals(run.result)) names.addAll(name.equals("hasPrevious") ? List.of("previous") : List.of("next", "nextElement"));
-        return;
-      }
-      names.clear();
-      if (!name.matches("next|nextElement|previous")) allowed.keySet().retainAll(Set.of(iterator));
-      else if (run.thrown == null) names.addAll(List.of("remove", "set"));
-    }
-  }
+  private IteratorStates iterators;
 
   DifferingWalks(Wish wish, boolean countsOtherExceptions) {
     super(wish);
@@ -74,7 +31,7 @@ final class DifferingWalks extends Walks {
     other.isStateful = version.isStateful;
     second = other.begin();
     found = null;
-    iterators = new Iterators();
+    iterators = new IteratorStates(wish.iterators);
   }
 
   @Override
@@ -101,17 +58,17 @@ final class DifferingWalks extends Walks {
   boolean goesOn(List<Term> calls, Run run) {
     Value outcome = second.step(calls.get(calls.size() - 1));
     noteCoverage();
-    iterators.note(calls.get(calls.size() - 1), run);
+    iterators.noteWithWrites(calls.get(calls.size() - 1), run);
     found = kindOf(run.outcomes.get(calls.size() - 1), outcome);
     return found == null && !Run.isLast(outcome) && wish.restrictions.align(run, second);
   }
 
   private int needed(List<Term> walk, Run a, Run b) {
-    Iterators careful = new Iterators();
+    IteratorStates careful = new IteratorStates(wish.iterators);
     for (Term call : walk) {
       if (!careful.allow(call)) return 0;
       Value was = a.step(call), now = b.step(call);
-      careful.note(call, a);
+      careful.noteWithWrites(call, a);
       if (Run.differ(was, now) || Run.isLast(was) || Run.isLast(now)) return found.equals(kindOf(was, now)) ? a.outcomes.size() : 0;
       if (!wish.restrictions.align(a, b)) return 0;
     }
@@ -126,7 +83,8 @@ final class DifferingWalks extends Walks {
     List<Term> least = Shrinking.least(calls, walk -> needed(walk, version.begin(), other.begin()));
     int focus = least == null ? 0 : firstOtherState(least);
     if (least != null && reported.contains(found + least.get(focus).name)) return true;
-    if (least == null || needed(least, version.fresh().begin(), other.fresh().begin()) != least.size()) {
+    Run alone = least == null ? null : version.fresh().begin();
+    if (least == null || needed(least, alone, other.fresh().begin()) != least.size()) {
       boolean isNew = noteStaticState(calls);
       other.isStateful = version.isStateful;
       if (!isNew) blamed.add(calls.get(calls.size() - 1).name);
@@ -135,7 +93,7 @@ final class DifferingWalks extends Walks {
     reported.add(found + least.get(focus).name);
     if (focus > 0) blamed.add(least.get(focus).name);
     if (found.endsWith("endless") && !isEndless(least, found.startsWith("old") ? version : other)) return true;
-    keep(least, focus, suspects(least, focus), null);
+    keep(least, alone, focus, suspects(least, focus), null);
     return false;
   }
 

@@ -2,7 +2,6 @@
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,11 +21,11 @@ final class FailingWalks extends Walks {
 
   /**
    * A careful caller passes only numbers and strings to one instance. It uses an iterator or a view only until it goes back to
-   * the instance, asks before it takes the next element, and removes that at most once.
+   * the instance, and an iterator as the table of the wish allows.
    */
   private final class Manners {
     private final List<Integer> usable = new ArrayList<>();
-    private String previous = "";
+    private final IteratorStates iterators = new IteratorStates(wish.iterators);
 
     boolean allow(Term call) {
       if (call.name.startsWith(LAW)) return true;
@@ -37,18 +36,14 @@ final class FailingWalks extends Walks {
       }
       if (!hasReceiver) return usable.isEmpty() && wish.names.contains(call.name);
       int on = call.operands.get(0).number();
-      String name = call.callable.member.getName();
-      Class<?> type = call.callable.owner.raw;
-      if (!usable.contains(on) || on != usable.get(0) && Members.isOfProgram(type)) return false;
-      if (!Iterator.class.isAssignableFrom(type) && type != java.util.Enumeration.class || name.startsWith("has")) return true;
-      return previous.equals(on + (name.equals("next") ? "hasNext" : name.equals("previous") ? "hasPrevious" : name.equals("remove") ? "next" : "-"));
+      return usable.contains(on) && (on == usable.get(0) || !Members.isOfProgram(call.callable.owner.raw)) && iterators.allow(call);
     }
 
-    void note(Term call, Value outcome) {
+    void note(Term call, Value outcome, Run run) {
       int on = call.callable.hasReceiver() ? call.operands.get(0).number() : -1;
       usable.subList(usable.indexOf(on) + 1, usable.size()).clear();
       if (outcome.kind == 'O') usable.add(call.number());
-      previous = outcome.kind == 'Z' && outcome.bits == 0 ? "" : on + call.callable.member.getName();
+      iterators.note(call, run);
     }
   }
 
@@ -77,7 +72,7 @@ final class FailingWalks extends Walks {
   boolean goesOn(List<Term> calls, Run run) {
     Value outcome = run.outcomes.get(run.outcomes.size() - 1);
     if (outcome.kind != Run.THROWN) {
-      manners.note(calls.get(calls.size() - 1), outcome);
+      manners.note(calls.get(calls.size() - 1), outcome, run);
       return true;
     }
     String key = outcome == Run.VOID || isOfLaw != outcome.text.endsWith(".BrokenLaw") ? null : new Trial(run.thrown).key();
@@ -109,7 +104,7 @@ final class FailingWalks extends Walks {
     for (Term call : walk) {
       Value outcome = careful.allow(call) ? run.step(call) : Run.VOID;
       if (outcome.kind == Run.THROWN) return outcome != Run.VOID && key.equals(new Trial(run.thrown).key()) ? run.outcomes.size() : 0;
-      careful.note(call, outcome);
+      careful.note(call, outcome, run);
     }
     return 0;
   }
@@ -128,7 +123,7 @@ final class FailingWalks extends Walks {
       if (least == null || !examined.add(key) || least.size() < SHORTEST) continue;
       Run alone = version.fresh().begin();
       alone.fuel = Trial.LONG_FUEL;
-      if (needed(least, alone, key) == least.size()) keep(least, least.size() - 1, Set.of(), new Trial(alone.thrown));
+      if (needed(least, alone, key) == least.size()) keep(least, alone, least.size() - 1, Set.of(), new Trial(alone.thrown));
     }
     return true;
   }

@@ -24,7 +24,7 @@ final class Restrictions {
   private static final int WORK_OF_ALIGNING = 20, MOST_OBJECTS = 2000;
 
   final Set<String> ignored = new TreeSet<>(), assumed = new TreeSet<>(), statics = new TreeSet<>();
-  boolean comparesOnlyResults, iteratesCarefully;
+  boolean comparesOnlyResults;
   private final Map<String, Map<String, String>> unknown = new HashMap<>();  // as Changes takes them, by class
 
   void addUnknown(String method) {

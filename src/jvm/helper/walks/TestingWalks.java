@@ -140,6 +140,6 @@ final class TestingWalks extends Walks {
     shown.removeIf(fault -> !isOpenFault(fault) || test.noticing(fault) == 0);
     wish.names.addAll(met);
     for (String fault : shown) wish.names.add(SHOWS + fault);
-    keep(least, focus, shown, null);
+    keep(least, test.run, focus, shown, null);
   }
 }

@@ -28,6 +28,7 @@ abstract class Walks implements Fuzzer.Job {
     final List<URL> before = new ArrayList<>(), after = new ArrayList<>();
     final List<Object> constants = new ArrayList<>();
     final Restrictions restrictions = new Restrictions();
+    final IteratorStates.Table iterators = new IteratorStates.Table();
     boolean mayPassNull;
   }
 
@@ -127,10 +128,12 @@ abstract class Walks implements Fuzzer.Job {
     return " =" + URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  /** Adds a walk to the reply. The names say what it shows, and the focus is the call that matters. The failure may be null. */
-  final synchronized void keep(List<Term> walk, int focus, Collection<String> names, Trial failure) {
+  /** Adds a walk to the reply, with the ends of its calls in the run. The names say what it shows, and the focus is the call that matters. The failure may be null. */
+  final synchronized void keep(List<Term> walk, Run run, int focus, Collection<String> names, Trial failure) {
     latest = number;
-    StringBuilder all = new StringBuilder(word(Term.code(walk)) + " " + focus + " " + names.size());
+    StringBuilder ends = new StringBuilder();
+    for (Value outcome : run.outcomes) ends.append(outcome.kind == Run.THROWN ? 'X' : outcome.kind == 'Z' && outcome.bits != 0 ? 'T' : 'R');
+    StringBuilder all = new StringBuilder(word(Term.code(walk)) + word(ends.toString()) + " " + focus + " " + names.size());
     for (String name : names) all.append(word(name));
     for (boolean isTyped : new boolean[] {false, true}) {
       WalkSource source = new WalkSource(walk, subject.getPackageName(), isTyped);

@@ -4,7 +4,7 @@
 
 #include "argument_flow.hpp"
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 /// The line reads a field that a constructor leaves to a setter or to another initialising call, and the caller has omitted that call.
 /// `filled` is report::Cause::filled_fields. Without it, the bytecode has to show that the null can have no other origin.
@@ -32,4 +32,4 @@ bool reads_standard_input(const CodeLine& at);
 /// The line indexes only parameters, and among them one whose length its method never reads.
 bool indexes_unmeasured_parameter(const CodeLine& at);
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

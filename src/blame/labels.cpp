@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <heapsum/apps/check/labels.hpp>
+#include <heapsum/blame/labels.hpp>
 
 #include <algorithm>
 #include <array>
@@ -11,17 +11,17 @@
 
 #include <heapsum/analysis/calls.hpp>
 #include <heapsum/base/text_file.hpp>
-#include <heapsum/callers/api.hpp>
+#include <heapsum/callers/judge.hpp>
+#include <heapsum/callers/protocol.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/lower/origin.hpp>
 
 #include "argument_flow.hpp"
 #include "expectations.hpp"
-#include "java/origins.hpp"
 #include "outline.hpp"
 #include "own_values.hpp"
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 using classfile::ClassFile;
 using classfile::Method;
@@ -44,6 +44,15 @@ constexpr auto kChecks = std::to_array<std::string_view>(
 
 std::string_view simple_name(std::string_view internal_name) {
   return internal_name.substr(internal_name.find_last_of("/$") + 1);
+}
+
+bool is_of_program(const Cause::Frame& frame) {
+  return frame.is_users || !classfile::is_of_the_runtime(frame.owner);
+}
+
+bool is_or_else_throw(const Cause::Frame& frame) {
+  return frame.owner.starts_with("java/util/Optional") &&
+         lower::stem_of_name(frame.method) == "orElseThrow";
 }
 
 bool has_line(const Method& m, std::uint32_t line) {
@@ -154,6 +163,33 @@ class Labeller::Rules {
     return cause_.is_by_throw ? refusal_by_jdk() : "";
   }
 
+  [[nodiscard]] callers::Throw::By thrower() const {
+    using enum callers::Throw::By;
+    if (!cause_.is_by_throw) return jvm;
+    const auto own = std::ranges::find_if(cause_.stack, is_of_program);
+    if (own == cause_.stack.end()) return jdk;
+    if (own == cause_.stack.begin()) return program;
+    const Cause::Frame& callee = *std::prev(own);
+    const bool is_check =
+        callee.owner == "java/util/Objects" &&
+        (lower::stem_of_name(callee.method).starts_with("check") || !cause_.null_arguments.empty());
+    return is_check || is_or_else_throw(callee) ? program : jdk;
+  }
+
+  /// The iterator says that its caller has broken the protocol, which these calls keep. It may throw anything else because of
+  /// its data, and a class without a source may document that.
+  [[nodiscard]] bool breaks_plain_loop(const callers::Calls& calls) const {
+    if (calls.empty() || !has_source_) return false;
+    const Method* called = code_.method(cause_.stack.back());
+    if (called == nullptr) return false;
+    const bool removes = callers::iterator_call(*called) == callers::IteratorCall::removes;
+    if (!is("ConcurrentModificationException") && !is("NoSuchElementException") &&
+        !(removes && is("IllegalStateException")))
+      return false;
+    classfile::Hierarchy hierarchy(code_.classes(), analysis::no_built_in);
+    return callers::ends_in_plain_loop(hierarchy, calls, called->name);
+  }
+
   [[nodiscard]] bool is_named_by_author() const {
     return !own_.empty() &&
            ((!is("RuntimeException") && !is("Error")) || is_declared() || is_documented());
@@ -172,9 +208,23 @@ class Labeller::Rules {
  private:
   using Flow = ArgumentFlow::Kind;
 
+  /// The program has chosen the exception.
   [[nodiscard]] bool is_deliberate() const {
-    const Cause::Frame& thrower = cause_.stack.front();
-    return cause_.is_by_throw && (thrower.is_users || !classfile::is_of_the_runtime(thrower.owner));
+    return cause_.is_by_throw && (is_of_program(cause_.stack.front()) || has_supplied_exception());
+  }
+  /// Without a supplier, orElseThrow is only another name for get.
+  [[nodiscard]] bool has_supplied_exception() const {
+    if (callee_ == nullptr || !is_or_else_throw(*callee_)) return false;
+    const Cause::Frame& at = *own_.front();
+    const Method* m = code_.method(at);
+    if (m == nullptr || !m->code) return false;
+    const ClassFile& c = *code_.find(at.owner);
+    return !is("NoSuchElementException") ||
+           std::ranges::none_of(m->code->instructions, [&](const classfile::Instruction& i) {
+             return i.opcode == classfile::Opcode::invokevirtual &&
+                    called(c, i).name == "orElseThrow" && called(c, i).type->parameters.empty() &&
+                    m->code->line_of(i.pc).value_or(0) == at.line;
+           });
   }
   /// No caller has supplied the value that was cast or dereferenced.
   [[nodiscard]] bool is_of_own_value() const {
@@ -393,20 +443,16 @@ class Labeller::Rules {
   ArgumentFlow flow_{};
 };
 
-std::map<std::string, report::SourceFile> sources_in(const programs::Project& project,
-                                                     const std::set<std::string>& files) {
-  report::CheckFindings findings;
-  for (const std::string& file : files) findings.properties.emplace_back().where.file = file;
-  return source_files(project, findings);
-}
-
-std::string openable_path(const programs::Project& project, const std::string& file) {
-  const auto sources = sources_in(project, {file});
-  return sources.empty() ? file : sources.begin()->second.path;
-}
-
 Labeller::Labeller(classfile::ClassPath& classes, Sources sources, std::string encoding)
     : code_(std::make_unique<Code>(classes, std::move(sources), std::move(encoding))) {}
+
+Labeller::Labeller(const programs::Project& project)
+    : Labeller(
+          project.class_path(),
+          [&project](const std::string& name) -> std::string {
+            return std::filesystem::path(project.root()) / project.source_of(name);
+          },
+          project.wanted().encoding) {}
 
 Labeller::~Labeller() = default;
 
@@ -414,9 +460,16 @@ void Labeller::label(report::Defect& defect) const {
   if (!defect.cause) return;
   const Rules rules(*code_, *defect.cause);
   defect.label_reason = rules.rejection();
+  if (!defect.label_reason.empty() &&
+      (defect.cause->is_of_plain_loop || rules.breaks_plain_loop(defect.scenario.calls)))
+    defect.label_reason.clear();
   defect.label = !defect.label_reason.empty() ? report::Label::rejected_argument
                  : rules.needs_null()         ? report::Label::null_argument
                                               : report::Label::unreached_state;
+}
+
+callers::Throw::By Labeller::thrower_of(const Cause& cause) const {
+  return Rules(*code_, cause).thrower();
 }
 
 std::string Labeller::field_behind(const Cause& cause) const {
@@ -445,4 +498,6 @@ bool Labeller::is_suppressed(const Cause& cause) const {
 
 const Method* Labeller::method_of(const Cause::Frame& frame) const { return code_->method(frame); }
 
-}  // namespace heapsum::check
+classfile::ClassPath& Labeller::classes() const { return code_->classes(); }
+
+}  // namespace heapsum::blame

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cause.hpp"
+#include <heapsum/blame/cause.hpp>
 
 #include <algorithm>
 #include <map>
@@ -11,7 +11,7 @@
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/semantics/deferred.hpp>
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 namespace {
 
@@ -197,4 +197,4 @@ report::Cause cause_of(const report::JavaView& java, const lower::JavaNames& nam
   return cause;
 }
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

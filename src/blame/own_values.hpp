@@ -6,7 +6,7 @@
 
 #include "argument_flow.hpp"
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 /// Returns the instruction that fails or, if that is unknown, all of the line.
 std::vector<const classfile::Instruction*> suspects_in(const CodeLine& at);
@@ -36,4 +36,4 @@ class OwnValues {
   const ArgumentFlow& flow_;
 };
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

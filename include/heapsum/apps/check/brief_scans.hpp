@@ -21,9 +21,9 @@ struct ReachedBug {
 programs::Entry resolved_entry(const programs::TargetList& list, std::size_t at,
                                const Budget& budget);
 
-class Callers {
+class BriefScans {
  public:
-  virtual ~Callers() = default;
+  virtual ~BriefScans() = default;
 
   /// Starts the JVMs that `sample` and the replays will need, so that they get ready beside other work.
   virtual void start_ahead() = 0;

@@ -16,7 +16,7 @@
 #include "range_tests.hpp"
 #include "size_values.hpp"
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 namespace {
 
@@ -332,4 +332,4 @@ ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<Code
   return flow;
 }
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

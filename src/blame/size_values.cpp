@@ -6,7 +6,7 @@
 
 #include <heapsum/classfile/bytecode.hpp>
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 namespace {
 
@@ -80,4 +80,4 @@ bool may_be_size(const classfile::ClassFile& c, const ValueOrigin& value, IndexL
          allocates(c, [&](const ValueOrigin& o) { return field_read_by(c, o) == field; });
 }
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

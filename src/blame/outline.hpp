@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 class Outline {
  public:
@@ -34,4 +34,4 @@ class Outline {
   std::set<std::uint32_t> marked_lines_{};
 };
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

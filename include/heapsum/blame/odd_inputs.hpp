@@ -7,11 +7,11 @@
 #include <heapsum/drivers/drivers.hpp>
 #include <heapsum/report/check.hpp>
 
-namespace heapsum::scan {
+namespace heapsum::blame {
 
 /// Returns the reason, or an empty string. The defect is in the method, and its input is the smallest that was found.
 std::string_view rejection_by_input(const report::Defect& defect,
                                     const drivers::InputTraits& traits,
                                     const classfile::ClassFile& c, const classfile::Method& m);
 
-}  // namespace heapsum::scan
+}  // namespace heapsum::blame

@@ -7,7 +7,7 @@
 
 #include <heapsum/classfile/class_path.hpp>
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 using InstructionTest = std::function<bool(const classfile::Instruction&)>;
 
@@ -16,4 +16,4 @@ bool tests_both_ends(classfile::ClassPath& classes, const classfile::ClassFile& 
                      const classfile::Method& m, std::size_t parameter,
                      const InstructionTest& is_access);
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

@@ -3,23 +3,16 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <memory>
-#include <set>
 #include <string>
 
 #include <heapsum/analysis/data_flow.hpp>
+#include <heapsum/callers/refusals.hpp>
 #include <heapsum/classfile/class_path.hpp>
 #include <heapsum/programs/project.hpp>
 #include <heapsum/report/check.hpp>
 
-namespace heapsum::check {
-
-/// Finds the files with these paths in the project, and their paths in its repository.
-std::map<std::string, report::SourceFile> sources_in(const programs::Project& project,
-                                                     const std::set<std::string>& files);
-/// Returns the path of one such file from the working directory, or its name if it is not found.
-std::string openable_path(const programs::Project& project, const std::string& file);
+namespace heapsum::blame {
 
 /// Several threads may use it at once.
 class Labeller {
@@ -29,12 +22,15 @@ class Labeller {
 
   /// `classes` must outlive it.
   Labeller(classfile::ClassPath& classes, Sources sources, std::string encoding);
+  /// The project must outlive it.
+  explicit Labeller(const programs::Project& project);
   Labeller(const Labeller&) = delete;
   Labeller& operator=(const Labeller&) = delete;
   ~Labeller();
 
   /// Sets the label of a defect that has a cause. One that would be a bug if calls led to it is an unreached state.
   void label(report::Defect& defect) const;
+  [[nodiscard]] callers::Throw::By thrower_of(const report::Cause& cause) const;
   /// Returns the field whose value made the operation fail, as "p/C.next"; empty unless there is just one.
   [[nodiscard]] std::string field_behind(const report::Cause& cause) const;
   /// Returns the parameters of the outermost call that the failing operand may come from.
@@ -46,6 +42,7 @@ class Labeller {
   [[nodiscard]] bool is_suppressed(const report::Cause& cause) const;
   /// Returns null if the class or the method is not found.
   [[nodiscard]] const classfile::Method* method_of(const report::Cause::Frame& frame) const;
+  [[nodiscard]] classfile::ClassPath& classes() const;
 
  private:
   class Code;
@@ -54,4 +51,4 @@ class Labeller {
   std::unique_ptr<Code> code_;
 };
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

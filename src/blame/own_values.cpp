@@ -9,7 +9,7 @@
 #include <heapsum/analysis/data_flow.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 using classfile::ClassFile;
 using classfile::Instruction;
@@ -185,4 +185,4 @@ bool OwnValues::has_link() const {
          is_node(field_of(*at.file, i).owner.name);
 }
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

@@ -10,7 +10,7 @@
 #include <heapsum/report/check.hpp>
 #include <heapsum/report/java_view.hpp>
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 /// The first throw of the exception that ends a run.
 struct Raised {
@@ -41,4 +41,4 @@ report::Cause cause_at(const report::JavaView& java, const semantics::InputHeap&
 report::Cause cause_of(const report::JavaView& java, const lower::JavaNames& names,
                        const semantics::InputHeap& input, const semantics::Config& failed);
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

@@ -21,9 +21,9 @@ constexpr task::Work kWorkOfSample = 150'000, kWorkOfProved = 40'000, kWorkOfSus
                      kMostWorkOfScan = 4'000'000;
 constexpr int kSharesOfCheck = 5;
 
-class BriefScans final : public check::Callers {
+class ScansOfList final : public check::BriefScans {
  public:
-  BriefScans(const programs::TargetList& list, Settings settings)
+  ScansOfList(const programs::TargetList& list, Settings settings)
       : list_(list),
         settings_(std::move(settings)),
         collection_(*list.project),
@@ -137,8 +137,9 @@ class BriefScans final : public check::Callers {
 
 }  // namespace
 
-std::unique_ptr<check::Callers> callers_of(const programs::TargetList& list, Settings settings) {
-  return std::make_unique<BriefScans>(list, std::move(settings));
+std::unique_ptr<check::BriefScans> brief_scans_of(const programs::TargetList& list,
+                                                  Settings settings) {
+  return std::make_unique<ScansOfList>(list, std::move(settings));
 }
 
 }  // namespace heapsum::scan

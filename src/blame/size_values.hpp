@@ -6,7 +6,7 @@
 
 #include <heapsum/analysis/data_flow.hpp>
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 /// An inclusive limit may be the last index.
 enum class IndexLimit : std::uint8_t { inclusive, exclusive };
@@ -15,4 +15,4 @@ enum class IndexLimit : std::uint8_t { inclusive, exclusive };
 bool may_be_size(const classfile::ClassFile& c, const analysis::ValueOrigin& value,
                  IndexLimit limit);
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

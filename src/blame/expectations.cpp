@@ -11,7 +11,7 @@
 
 #include "own_values.hpp"
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 using classfile::ClassFile;
 using classfile::Instruction;
@@ -233,4 +233,4 @@ bool indexes_unmeasured_parameter(const CodeLine& at) {
   return (uses.on_line & ~uses.measured).any() && !uses.has_other_on_line;
 }
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

@@ -12,7 +12,7 @@
 #include <heapsum/analysis/flow.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 namespace {
 
@@ -158,4 +158,4 @@ bool tests_both_ends(classfile::ClassPath& classes, const classfile::ClassFile& 
   return is_excluded(small) && is_excluded(large);
 }
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "odd_inputs.hpp"
+#include <heapsum/blame/odd_inputs.hpp>
 
 #include <algorithm>
 
+#include <heapsum/callers/protocol.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
-namespace heapsum::scan {
+namespace heapsum::blame {
 
 namespace {
 
@@ -38,7 +39,9 @@ std::string_view rejection_by_input(const report::Defect& defect,
                                     const drivers::InputTraits& traits,
                                     const classfile::ClassFile& c, const classfile::Method& m) {
   const auto asks_iterator = [&](const classfile::Instruction& i) {
-    return classfile::is_call(i.opcode) && called(c, i).name == "hasNext" &&
+    return classfile::is_call(i.opcode) &&
+           callers::iterator_call(called(c, i).name, called(c, i).descriptor) ==
+               callers::IteratorCall::tests_next &&
            m.code->line_of(i.pc) == defect.where.line;
   };
   if (defect.is_endless_loop() && m.code &&
@@ -61,4 +64,4 @@ std::string_view rejection_by_input(const report::Defect& defect,
   return {};
 }
 
-}  // namespace heapsum::scan
+}  // namespace heapsum::blame

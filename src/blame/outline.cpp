@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 namespace {
 
@@ -121,4 +121,4 @@ bool Outline::is_suppressed(std::uint32_t line) const {
          });
 }
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

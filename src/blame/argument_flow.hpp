@@ -12,7 +12,7 @@
 #include <heapsum/analysis/data_flow.hpp>
 #include <heapsum/classfile/class_path.hpp>
 
-namespace heapsum::check {
+namespace heapsum::blame {
 
 struct CodeLine {
   const classfile::ClassFile* file;
@@ -50,4 +50,4 @@ ArgumentFlow argument_flow(classfile::ClassPath& classes, const std::vector<Code
 /// The instruction fails if its first operand is null.
 bool dereferences(classfile::Opcode op);
 
-}  // namespace heapsum::check
+}  // namespace heapsum::blame

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+// Sorts the ends of careful calls: an exception is a failure, a refusal, or an obstacle.
+#include <heapsum/drivers/sequence_driver.hpp>
+
+#include "search.hpp"
+#include "throws.hpp"
+
+namespace heapsum::closure {
+namespace {
+
+bool is_on_instance(const Move& move) {
+  return move.member->callable.has_receiver() && move.operands[0].index == 0;
+}
+
+std::string text_of_obstacle(const Move& move, const callers::Throw& seen) {
+  const std::string thrown = drivers::short_name(seen.thrown);
+  if (!seen.is_of_careful_iteration) return fmt::format("throws {} without a bad argument", thrown);
+  if (!is_move(move.member->protocol))
+    return fmt::format("gets a {} from its own iterator", thrown);
+  return fmt::format("throws {} {} {} {} true", thrown, move.omits_test ? "where" : "after",
+                     callers::test_before(move.member->callable.name.name),
+                     move.omits_test ? "would be" : "returned");
+}
+
+}  // namespace
+
+bool Search::is_judged(const Run& run, const Move& move) const {
+  return frontier_[move.state].by.conduct != Conduct::careless && !move.breaks_protocol &&
+         !run.has_null_result && !move.member->is_excluded;
+}
+
+bool Search::continues_plain_loop(const Move& move) const {
+  return is_on_handle(move) &&
+         frontier_[move.state].facts.iterator.continues_loop(move.member->protocol);
+}
+
+void Search::note_end(const Run& run, const Move& move) {
+  const Member& m = *move.member;
+  if (surface_.is_trusting() && is_on_instance(move) && Guards::is_query(m)) {
+    callers::Answers answer{true, true};
+    if (!move.throws && !has_written(start_.run.config.heap, run.config.heap)) {
+      const Formula result = std::get<Formula>(run.config.outcome().value);
+      answer = {world_.may_hold(run.config.path, result),
+                world_.may_hold(run.config.path, !result)};
+    }
+    guards_.note_answer(m, move.state, answer);
+  }
+  if (move.throws) return note_throw(run, move);
+  if (is_on_instance(move) && move.conduct != Conduct::careless) guards_.note_return(m, move.state);
+  if (m.protocol == IteratorCall::removes && continues_plain_loop(move))
+    removing_.emplace(&m, frontier_[move.state].by.source);
+}
+
+void Search::note_throw(const Run& run, const Move& move) {
+  const Member& m = *move.member;
+  report::Cause cause = paths_.cause_of(run);
+  const bool is_in_loop = continues_plain_loop(move);
+  const bool is_unsupported =
+      is_in_loop && m.protocol == IteratorCall::removes &&
+      surface_.api().hierarchy().is_below(cause.thrown, "java/lang/UnsupportedOperationException");
+  cause.is_of_plain_loop = is_in_loop && !is_unsupported;
+  const Failures::Moves moves = frontier_.moves_to(move);
+  const auto blame = shared_.failures.add(cause, moves, surface_);
+  if (!blame || !surface_.is_trusting()) return;
+  if (operands_.has_forbidden_null(m, move.operands)) {
+    has_nulls_ = true;
+    return;
+  }
+  const std::string thrown = drivers::short_name(cause.thrown);
+  callers::Throw seen = throw_of(world_, start_, run, move, cause, *blame);
+  // A class may say so if its queries reorder it.
+  if (move.test != nullptr && thrown == "ConcurrentModificationException" &&
+      std::ranges::any_of(moves, &Move::writes_in_query))
+    seen.is_of_careful_iteration = false;
+  auto ground = callers::refusal_of(seen);
+  // Only the end of the search shows whether a query guards the call.
+  seen.is_guarded = is_on_instance(move);
+  if (const auto guarded = callers::refusal_of(seen);
+      seen.is_guarded && guarded == callers::Refusal::no_element) {
+    guards_.note_empty(m, move.state);
+    if (!ground) guards_.require(m, thrown);
+    ground = guarded;
+  }
+  if (ground)
+    shared_.failures.add_refusal(cause, *ground, moves, surface_,
+                                 [&] { return stores_element(moves); });
+  else
+    note(m, {Rule::failures_are_confirmed, {}, text_of_obstacle(move, seen)});
+  if (blame->is_ignored) return;
+  if (is_unsupported) not_removing_.emplace(&m, frontier_[move.state].by.source);
+  if (needs_element(m.protocol) && is_on_handle(move) && thrown == "IllegalStateException" &&
+      frontier_[move.state].facts.iterator.element == callers::IteratorUse::Element::yielded)
+    unless_returning_.emplace(&m, "throws IllegalStateException although it follows next");
+  if (ground && ground != callers::Refusal::declared && seen.by == callers::Throw::By::jdk &&
+      seen.has_frame_of_program && thrown == "UnsupportedOperationException")
+    unless_returning_.emplace(&m, "gets UnsupportedOperationException in only some states");
+  if (cause.stack.size() > 1 && move.conduct == Conduct::ordinary &&
+      thrown != "UnsupportedOperationException")
+    only_throwing_.emplace(&m, thrown);
+}
+
+/// A sentinel looks like an element, so the call that stores one also has to take an argument.
+bool Search::stores_element(const Failures::Moves& moves) {
+  for (std::size_t n = 1; n < moves.size(); ++n) {
+    const Move& by = *moves[n - 1];
+    if (by.member == nullptr || !by.member->callable.has_receiver() || by.operands.size() < 2 ||
+        !by.writes)
+      continue;
+    const Frontier::Found& state = frontier_[moves[n]->state];
+    const Start after = states_.start_in(*state.form, state.facts);
+    if (after.held[0].is_object() && holds_element(world_, after.run, after.held[0])) return true;
+  }
+  return false;
+}
+
+}  // namespace heapsum::closure
