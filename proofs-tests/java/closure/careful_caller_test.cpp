@@ -52,9 +52,15 @@ private final class It implements Iterator<Integer> {{ Cell at = top, last; int 
 constexpr const char* kNext =
     "public Integer next() { last = at; at = at.next; seen++; return last.n; } ";
 
+constexpr const char* kTwoLanes =
+    "private final LinkedList<String> fast = new LinkedList<>(), slow = new LinkedList<>(); "
+    "public void addFast(String s) { if (fast.isEmpty()) fast.add(s); } "
+    "public void addSlow(String s) { if (slow.isEmpty()) slow.add(s); } "
+    "public String nextFast() { return fast.removeFirst(); } ";
+
 // clang-format off
 const std::vector<Case> kPassing = {
-    {"OwnThrow", with_list("public int a() { if (all.isEmpty()) throw new IllegalStateException(); return 1; } public int b() { return all.size() == 1 ? 1 : a(); }"), 0, "S.a, S.b refuse with IllegalStateException"},
+    {"OwnThrow", with_list("public int a() { if (all.isEmpty()) throw new IllegalStateException(); return 1; } public int b() { return all.size() == 1 ? 1 : a(); }"), 0, "S.b refuses with IllegalStateException: S s = new S(); s.b()"},
     {"IndexPassedOn", with_list("public int at(int i) { return all.get(i); }"), 0, "S.at refuses with IndexOutOfBoundsException: S s = new S(); s.at("},
     {"EmptyCollection", "private final LinkedList<String> all = new LinkedList<>(); public void add(String s) { all.add(s); } public String take() { return all.removeFirst(); }", 0, "S.take refuses with NoSuchElementException: S s = new S(); s.take()"},
     {"Documented", "private int parts; public void set(boolean b) { parts = b ? 2 : 0; }\n/** @throws ArithmeticException without parts */\npublic int share() { return 8 / parts; }", 0, "S.share refuses with ArithmeticException: S s = new S(); s.share()"},
@@ -65,6 +71,12 @@ const std::vector<Case> kPassing = {
     {"CodeForStaleIterator", with_iterator(std::string(kNext) + "final int born = size; public boolean hasNext() { if (born != size) at = null; return at != null; }"), 0, "trusted: careful-iteration"},
     {"QueryThatReorders", with_iterator(std::string("final int born = moves; public boolean hasNext() { return at != null; } public Integer next() { if (born != moves) throw new ConcurrentModificationException(); at = at.next; return 0; }")) + " private int moves; public int get() { return moves = 1; }", 0, "next refuses with ConcurrentModificationException"},
     {"SecondSet", "private Object n; public ListIterator<Object> all() { return new ListIterator<Object>() { boolean has; public boolean hasNext() { return !has; } public Object next() { has = true; return n; } public void set(Object x) { if (!has) throw new IllegalStateException(); n = x; has = false; } public boolean hasPrevious() { return false; } public Object previous() { throw new NoSuchElementException(); } public int nextIndex() { return 0; } public int previousIndex() { return -1; } public void remove() { throw new UnsupportedOperationException(); } public void add(Object x) { throw new UnsupportedOperationException(); } }; }", 0, "set refuses with IllegalStateException"},
+    {"QueryOfOneStack", std::string(kTwoLanes) + "public boolean hasFast() { return !fast.isEmpty(); }", 0, "guarded-calls: callers call nextFast only while hasFast() is true"},
+    {"NegatedQuery", std::string(kTwoLanes) + "public boolean lacksFast() { return fast.isEmpty(); }", 0, "callers call nextFast only while lacksFast() is false"},
+    {"LookAhead", with_iterator("Cell ready; public boolean hasNext() { if (ready == null && at != null) { ready = at; at = at.next; } return ready != null; } public Integer next() { hasNext(); int n = ready.n; ready = null; return n; }"), 0, "trusted: careful-iteration"},
+    {"LookAheadWithFilter", "private int n = 2; public Iterator<Integer> some(java.util.function.IntPredicate p) { return new Iterator<Integer>() { int at; boolean ready; public boolean hasNext() { while (!ready && at < n) ready = p.test(at++); return ready; } public Integer next() { if (!hasNext()) throw new NoSuchElementException(); ready = false; return at; } }; }", 0, "trusted: careful-iteration"},
+    {"UnsupportedRemove", with_iterator(std::string(kNext) + "public boolean hasNext() { return at != null; } public void remove() { throw new UnsupportedOperationException(); }"), 0, "remove refuses with UnsupportedOperationException"},
+    {"ReadOnlyView", "private int n; private Iterator<Object> one(boolean edits) { return new Iterator<Object>() { boolean done; public boolean hasNext() { return !done; } public Object next() { done = true; return 0; } public void remove() { if (!edits) throw new UnsupportedOperationException(); n = 1; } }; } public Iterator<Object> iterator() { return one(true); } public Iterator<Object> view() { return one(false); }", 0, "remove refuses with UnsupportedOperationException"},
     {"SetterOfNode", "public static final class N { private N next; private N() { } void link(N n) { next = n; } } private final N head = new N(); { head.next = head; } public N head() { return head; } public boolean loops() { return head.next.next == head; }", 0, "S.N.link(N)"},
     {"AssertionWithEffect", "private int n; private boolean count() { n = 1; return true; } public void m() { assert count(); }", 0, "trusted: assertions: assertions are enabled in S.m"},
 };
@@ -73,16 +85,25 @@ const std::vector<Case> kFaulty = {
     {"WrongStack", "private final Deque<String> a = new ArrayDeque<>(), b = new ArrayDeque<>(); public void add(String s) { a.push(s); } public String peek() { return b.getFirst(); }", 5, "throws NoSuchElementException without a bad argument"},
     {"OwnMarker", "private static final Object GONE = new Object(); private final Object[] all = {GONE}; public <T extends Comparable<T>> T first(T other) { return (T) all[0]; }", 5, "throws ClassCastException without a bad argument"},
     {"StaleFlag", "private final LinkedList<String> all = new LinkedList<>(); private boolean has; public void add(String s) { all.add(s); has = true; } public void clear() { all.clear(); } public String take() { return has ? all.removeFirst() : null; }", 10, "s.clear();\n    s.take()"},
-    {"RemovesOnlyOnce", with_iterator(std::string(kNext) + "boolean done; public boolean hasNext() { return at != null; } public void remove() { if (done || last == null) throw new IllegalStateException(); done = true; }"), 5, "although it follows next"},
+    {"RemovesOnlyOnce", with_iterator(std::string(kNext) + "boolean done; public boolean hasNext() { return at != null; } public void remove() { if (done || last == null) throw new IllegalStateException(); done = true; }"), 10, "iterator.next();\n    iterator.remove();"},
     {"ReadOnlyAfterReset", "private List<String> all = new LinkedList<>(); public void clear() { all = Collections.emptyList(); } public boolean add(String s) { return all.add(s); }", 5, "UnsupportedOperationException"},
-    {"NextAfterRemove", with_iterator("Cell ready; public boolean hasNext() { ready = at; return at != null; } public Integer next() { at = ready.next; return 0; } public void remove() { ready = null; }"), 10, "iterator.hasNext();\n    iterator.remove();"},
-    {"PreviousAfterOtherTest", "public final class It implements Iterator<Object> { int[] seen; private It() { } public boolean hasNext() { seen = null; return false; } public Object next() { return null; } public boolean hasPrevious() { seen = new int[1]; return true; } public int previous() { return seen[0]; } } public It all() { return new It(); }", 10, "it.hasNext();\n    it.previous()"},
-    {"NextAfterAdd", "public final class It implements Iterator<Object> { int[] seen; private It() { } public boolean hasNext() { seen = new int[1]; return true; } public Object next() { return seen[0]; } public void add(int n) { seen = null; } } public It all() { return new It(); }", 10, "it.add("},
+    {"NextAfterRemove", with_iterator("Cell ready; boolean asked; public boolean hasNext() { asked = true; ready = at; return at != null; } public Integer next() { if (!asked) ready = at; asked = false; at = ready.next; return 0; } public void remove() { ready = null; }"), 10, "iterator.hasNext();\n    iterator.remove();"},
+    {"PreviousAfterOtherTest", "public final class It implements Iterator<Object> { int[] seen = {0}; private It() { } public boolean hasNext() { seen = null; return false; } public Object next() { return null; } public boolean hasPrevious() { seen = new int[1]; return true; } public int previous() { return seen[0]; } } public It all() { return new It(); }", 10, "it.hasNext();\n    it.previous()"},
+    {"NextAfterAdd", "public final class It implements Iterator<Object> { int[] seen = {0}; private It() { } public boolean hasNext() { seen = new int[1]; return true; } public Object next() { return seen[0]; } public void add(int n) { seen = null; } } public It all() { return new It(); }", 10, "it.add("},
     {"QueryInLoop", with_iterator("public boolean hasNext() { return seen < size; } public Integer next() { seen++; cursor = cursor.next; return 0; } { cursor = top; }") + " private Cell cursor; public boolean contains(int n) { for (cursor = top; cursor != null; cursor = cursor.next) if (cursor.n == n) return true; return false; }", 10, "s.contains("},
     {"DocumentedNull", "private int[] a;\n/** @throws NullPointerException never */\npublic int m() { return a.length; }", 10, "s.m()"},
     {"DocumentedOverrun", "private final int[] a = new int[2];\n/** @throws IndexOutOfBoundsException for a bad i */\npublic int m(int i) { if (i < 0 || i > 2) return 0; return a[i]; }", 5, "without a bad argument"},
     {"NullableParameter", "@interface Nullable { } private String name = \"\"; public void call(@Nullable String n) { name = n; } public boolean is(String n) { return name.equals(n); }", 10, "s.call(null)"},
-    {"ThrowAfterHasNext", with_iterator("public boolean hasNext() { return at != null; } public Integer next() { if (at.next == null) throw new NoSuchElementException(); at = at.next; return 0; }"), 5, "throws NoSuchElementException after hasNext returned true"},
+    {"ThrowAfterHasNext", with_iterator("public boolean hasNext() { return at != null; } public Integer next() { if (at.next == null) throw new NoSuchElementException(); at = at.next; return 0; }"), 10, "iterator.hasNext();\n    iterator.next()"},
+    {"ThrowOfConstructedIterator", "public static final class It implements Iterator<Object> { public boolean hasNext() { return true; } public Object next() { throw new NoSuchElementException(); } }", 5, "throws NoSuchElementException after hasNext returned true"},
+    {"ThrowOfHasNextAfterRemove", with_iterator(std::string(kNext) + "boolean bad; public boolean hasNext() { if (bad) throw new IllegalArgumentException(); return at != null; } public void remove() { bad = true; }"), 10, "iterator.remove();\n    iterator.hasNext()"},
+    {"NextAfterRemoveOfTheRest", with_iterator(std::string(kNext) + "public boolean hasNext() { return at != null; } public void remove() { at = null; }"), 10, "iterator.hasNext();\n    iterator.remove();"},
+    {"NextThatNeedsItsTest", with_iterator("Cell ready; public boolean hasNext() { if (ready == null && at != null) { ready = at; at = at.next; } return ready != null; } public Integer next() { int n = ready.n; ready = null; return n; }"), 10, "s.iterator();\n    iterator.next()"},
+    {"NextThatRefusesWithoutItsTest", with_iterator("boolean asked; public boolean hasNext() { return asked = at != null; } public Integer next() { if (!asked) throw new NoSuchElementException(); asked = false; at = at.next; return 0; }"), 10, "s.iterator();\n    iterator.next()"},
+    {"RemoveOfSomeElements", with_iterator(std::string(kNext) + "public boolean hasNext() { return at != null; } public void remove() { if (at == null) throw new UnsupportedOperationException(); last.n = 0; }"), 5, "in only some plain loops"},
+    {"QueryOfBothStacks", std::string(kTwoLanes) + "public boolean isEmpty() { return fast.isEmpty() && slow.isEmpty(); }", 5, "throws NoSuchElementException without a bad argument"},
+    {"QueryOfTheOtherStack", std::string(kTwoLanes) + "public boolean hasFast() { return !slow.isEmpty(); }", 5, "throws NoSuchElementException without a bad argument"},
+    {"PrivateQuery", std::string(kTwoLanes) + "private boolean hasFast() { return !fast.isEmpty(); } public int lanes() { return hasFast() ? 1 : 0; }", 5, "throws NoSuchElementException without a bad argument"},
     {"HasNextThatAdvances", with_iterator("public boolean hasNext() { boolean has = at != null; if (has) at = at.next; return has; } public Integer next() { return at.n; }"), 10, "iterator.hasNext();\n    iterator.next()"},
     {"RemoveAfterSecondTest", with_iterator(std::string(kNext) + "public boolean hasNext() { last = null; return at != null; } public void remove() { last.n = 0; }"), 10, "iterator.remove()"},
 };
@@ -199,6 +220,27 @@ TEST_F(BuiltProject, JsonListsEachRefusalWithItsGround) {
   const nlohmann::json& refusal = report.at("assumptions").at("refusals").at(0);
   EXPECT_EQ(refusal.at("method"), "S.at");
   EXPECT_EQ(refusal.at("ground"), "rejected value");
+}
+
+TEST_F(BuiltProject, ListsEachThrowOfAMethodAndThoseAfterAStoreFirst) {
+  folder_.write("S.java", R"(public class S {
+  private static final class Node { Node next; int n; }
+  private Node head, tail;
+  private int size;
+  public void add(int n) { Node c = new Node(); c.n = n; if (tail == null) head = c; else tail.next = c; tail = c; size++; }
+  public void poll() {
+    if (size == 0) throw new IllegalStateException("empty queue");
+    if (head == null) throw new IllegalStateException("corrupt queue");
+    head = head.next;
+    size--;
+  }
+})");
+  const ToolRun found = check("S.java --format json");
+  ASSERT_EQ(found.exit_code, 0) << found.out;
+  const nlohmann::json refusals = nlohmann::json::parse(found.out).at("assumptions").at("refusals");
+  ASSERT_EQ(refusals.size(), 2U) << refusals;
+  EXPECT_EQ(refusals[0].at("calls"), "S s = new S(); s.add(0); s.poll(); s.add(0); s.poll()");
+  EXPECT_EQ(refusals[1].at("calls"), "S s = new S(); s.poll()");
 }
 
 TEST_F(BuiltProject, SeededCallsConstructANodeOnlyIfTheClassDoesNot) {

@@ -21,7 +21,7 @@ inline closure::Evidence searched_with(Labels labels, const std::string& file,
   wanted.program = file;
   wanted.has_lawful_elements = true;
   const auto project = programs::Project::open(wanted).value();
-  const check::Labeller labeller(
+  const blame::Labeller labeller(
       project->class_path(), [&](const std::string&) { return file; }, "");
   check::StateSearcher searcher(*project, labeller, callers::Access::package,
                                 {.is_library = [](const std::string&) { return false; }});
