@@ -87,9 +87,8 @@ Answer Facts::check(const Exprs& assumptions) {
 
 Answer Facts::admits(const Expr& goal) {
   if (is(goal, logic_.no)) return Answer::unsat;
-  const Scope scope(*this);
-  add(goal);
-  return check();
+  // Unlike a scope, an assumption lets Z3 keep what it learns.
+  return check({goal});
 }
 
 Exprs Facts::core() const {

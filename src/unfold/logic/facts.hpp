@@ -41,7 +41,7 @@ class Facts {
     return list.emplace_back(std::move(value));
   }
 
-  /// The assumptions are boolean constants.
+  /// A core has only those assumptions that are boolean constants.
   Answer check(const Exprs& assumptions = {});
   /// Returns whether the goal may hold beside the facts.
   Answer admits(const Expr& goal);

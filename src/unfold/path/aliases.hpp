@@ -14,43 +14,35 @@ class Aliases {
     return apart_.contains(equation);
   }
 
+  /// The method is about to read or write a field of the holder, which wakes it.
   bool are_apart(const Expr& holder, const Expr& other) {
     const Expr equation = logic_.same(holder, other);
     if (is_known_false(equation)) return true;
+    calls_.wake(holder);
     tell_roots_apart();
-    if (calls_.subtree_at(holder) != nullptr) tell_apart(holder);
-    return is_known_false(equation) || (refutes(holder, equation) && facts_.note(apart_, equation));
+    return is_known_false(equation) || (facts_.refutes(equation) && facts_.note(apart_, equation));
   }
 
-  /// Tells each root that the path has entered from the earlier ones. Before a fork, that serves both sides.
+  /// Tells each root that the path has entered since the last call from the earlier ones, with one query. Before a fork, that
+  /// serves both sides.
   void tell_roots_apart() {
-    for (std::size_t i = 0; i < calls_.subtrees().size(); ++i)
-      if (const Subtree& s = calls_.subtrees()[i]; s.is_awake && !s.calls.empty())
-        tell_apart(s.root);
+    for (const Subtree& subtree : calls_.subtrees()) {
+      const Expr& root = subtree.root;
+      if (!subtree.is_awake || subtree.calls.empty() || !calls_.is_object(root) ||
+          !facts_.note(tried_, root))
+        continue;
+      Exprs equations;
+      for (const Expr& other : distinct_) equations.push_back(logic_.same(root, other));
+      if (!facts_.refutes(logic_.any(equations))) continue;
+      for (const Expr& other : distinct_) {
+        facts_.note(apart_, logic_.same(root, other));
+        facts_.note(apart_, logic_.same(other, root));
+      }
+      facts_.append(distinct_, root);
+    }
   }
 
  private:
-  /// The holder has been entered or is about to be read, so the query may use what its own calls say.
-  bool refutes(const Expr& holder, const Expr& goal) {
-    if (is(goal, logic_.no)) return true;
-    const Scope scope(facts_);
-    calls_.wake(holder);
-    facts_.add(goal);
-    return facts_.check() == Answer::unsat;
-  }
-
-  void tell_apart(const Expr& root) {
-    if (!calls_.is_object(root) || !facts_.note(tried_, root)) return;
-    Exprs equations;
-    for (const Expr& other : distinct_) equations.push_back(logic_.same(root, other));
-    if (!refutes(root, logic_.any(equations))) return;
-    for (const Expr& other : distinct_) {
-      facts_.note(apart_, logic_.same(root, other));
-      facts_.note(apart_, logic_.same(other, root));
-    }
-    facts_.append(distinct_, root);
-  }
-
   Logic& logic_;
   Facts& facts_;
   Calls& calls_;
