@@ -14,16 +14,13 @@ class Aliases {
     return apart_.contains(equation);
   }
 
-  /// The holder is about to be read, so the query may use what its own calls say.
+  /// The method is about to read or write a field of the holder, which wakes it.
   bool are_apart(const Expr& holder, const Expr& other) {
     const Expr equation = logic_.same(holder, other);
-    const auto is_refuted = [&] {
-      const Scope scope(facts_);
-      calls_.wake(holder);
-      facts_.add(equation);
-      return facts_.check() == Answer::unsat;
-    };
-    return is_known_false(equation) || (is_refuted() && facts_.note(apart_, equation));
+    if (is_known_false(equation)) return true;
+    calls_.wake(holder);
+    tell_roots_apart();
+    return is_known_false(equation) || (facts_.refutes(equation) && facts_.note(apart_, equation));
   }
 
   /// Tells each root that the path has entered since the last call from the earlier ones, with one query. Before a fork, that
