@@ -24,6 +24,7 @@ IteratorCall iterator_call(std::string_view name, std::string_view descriptor) {
     if (!type || type->parameters.size() != 1) return rest;
     return name == "set" ? IteratorCall::replaces : IteratorCall::inserts;
   }
+  if (analysis::is_among(name, "nextIndex previousIndex")) return IteratorCall::query;
   if (name == "remove") return IteratorCall::removes;
   if (name == "previous") return IteratorCall::retreats;
   if (analysis::is_among(name, "next nextInt nextLong nextDouble nextElement"))

@@ -15,6 +15,24 @@ using drivers::DriverWish;
 using drivers::Values;
 using programs::Entry;
 
+namespace {
+
+/// Returns the supertypes that are not public, and have a method that runs on the class without a bridge in it. Such a call
+/// would meet no goal.
+std::set<std::string> hidden_supertypes(callers::Api& api, const std::string& of_class) {
+  std::set<std::string> all;
+  const classfile::ClassFile* c = api.find(of_class);
+  if (c == nullptr) return all;
+  for (const callers::Entry& entry : callers::entries_of(api, *c))
+    if (entry.role == callers::Entry::Role::inherited && entry.method->code &&
+        entry.method->flags.is_public() && !callers::is_public(*entry.owner) &&
+        callers::declared_method(*c, entry.signature()) == nullptr)
+      all.emplace(entry.owner->name);
+  return all;
+}
+
+}  // namespace
+
 std::string goal_of(const Entry& entry) { return entry.owner + "." + entry.method; }
 
 std::vector<Entry> entries_of(callers::Api& api, const std::string& of_class) {
@@ -49,6 +67,9 @@ void Pool::turn_to(const std::string& of_class) {
   sequences_.clear();
   alternatives_.clear();
   goals_.clear();
+  const std::set<std::string> hidden = hidden_supertypes(api_, class_);
+  fuzzer_.measure_also(hidden);
+  other_.measure_also(hidden);
   fuzzer_.reset(place_.class_path, class_);
 }
 

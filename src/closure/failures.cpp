@@ -15,6 +15,7 @@ namespace {
 
 /// Forgotten facts may make one sequence infeasible, so the 1st, 2nd, 4th, … state with a failure each get a replay.
 constexpr std::size_t kLastReplayed = 16;
+constexpr std::size_t kMostExamples = 4;  // of one refusal, unless shorter ones follow
 
 bool passes_nodes(const Failures::Moves& moves, const Surface& surface) {
   const auto has_node = [&](const Move* move) {
@@ -38,11 +39,6 @@ bool uses_owner(const Failures::Moves& moves, const Surface& surface) {
            (!move->member->callable.has_receiver() &&
             surface.api().hierarchy().is_below(owner, of));
   });
-}
-
-bool has_values(const drivers::TracedCall& call) {
-  using Operand = drivers::TracedCall::Operand;
-  return std::ranges::count(call.operands, Operand::Kind::any, &Operand::kind) > 0;
 }
 
 bool has_elements(const std::vector<drivers::TracedCall>& calls) {
@@ -86,32 +82,39 @@ void Failures::add_refusal(const report::Cause& cause, callers::Refusal ground, 
   if (!request_.example) return;
   const std::string method = moves.back()->member->shown();
   Refused& known = refused_[{site_of(cause), method.substr(0, method.find('(')), ground}];
-  if (known.moves == 0 || moves.size() < known.moves)
-    known = {calls_of(moves, surface), moves.size(), stores_element()};
+  if (known.contains(moves.size()) ||
+      (known.size() >= kMostExamples && moves.size() > known.begin()->first))
+    return;
+  known[moves.size()] = {calls_of(moves, surface), stores_element()};
 }
 
-/// Without values, the names of the members still tell the reader how to get there.
-std::string Failures::shown_calls(const Refused& refused, const Site& site) {
+std::optional<std::string> Failures::with_values(const Example& example, const Site& site) {
   using enum drivers::ElementClass;
   for (const drivers::ElementClass elements : {integer, string}) {
     const auto driver = work_ > request_.most_work / 2
                             ? std::nullopt
-                            : drivers::trace_driver(api_, request_.owner, refused.calls, elements);
+                            : drivers::trace_driver(api_, request_.owner, example.calls, elements);
     if (!driver) break;
-    // Without a value to choose, no solver is needed.
-    if (std::ranges::none_of(refused.calls, has_values))
-      return fmt::format("{}", fmt::join(driver->java({}, drivers::Notation::calls), "; "));
     const Replayed found = request_.example(*driver, site);
     work_ += found.work;
     if (found.defect) return fmt::format("{}", fmt::join(found.defect->made_by, "; "));
-    if (!has_elements(refused.calls)) break;
+    if (!has_elements(example.calls)) break;
   }
+  return {};
+}
+
+/// Without values, the names of the members still tell the reader how to get there.
+std::pair<const Failures::Example*, std::string> Failures::shown(const Refused& refused,
+                                                                 const Site& site) {
+  for (const auto& [moves, example] : refused)
+    if (auto calls = with_values(example, site)) return {&example, *std::move(calls)};
+  const Example& shortest = refused.begin()->second;
   std::vector<std::string> names;
-  for (const drivers::TracedCall& call : refused.calls)
+  for (const drivers::TracedCall& call : shortest.calls)
     if (const classfile::MemberName& name = call.callee.name; !call.callee.is_container())
       names.push_back(fmt::format(
           "{}(...)", name.name == "<init>" ? "new " + drivers::short_name(name.owner) : name.name));
-  return fmt::format("{}", fmt::join(names, "; "));
+  return {&shortest, fmt::format("{}", fmt::join(names, "; "))};
 }
 
 void Failures::add_endless(const Moves& moves, const Surface& surface) {
@@ -188,10 +191,11 @@ void Failures::tell(Evidence& evidence) {
     const Site& site = std::get<Site>(key);
     const std::string& method = std::get<std::string>(key);
     const auto is_it = [&](const std::string& name) { return name.starts_with(method + "("); };
-    if (may_pass || std::ranges::any_of(evidence.covered.members, is_it))
-      evidence.refused.insert({drivers::short_name(site.thrown), method,
-                               std::string(word(std::get<callers::Refusal>(key))),
-                               shown_calls(refused, site), refused.follows_store});
+    if (!may_pass && std::ranges::none_of(evidence.covered.members, is_it)) continue;
+    const auto [example, calls] = shown(refused, site);
+    evidence.refused.insert({drivers::short_name(site.thrown), method,
+                             std::string(word(std::get<callers::Refusal>(key))), calls,
+                             example->follows_store});
   }
   evidence.work += work_;
 }

@@ -43,13 +43,16 @@ class Failures {
     std::size_t states = 0, last_state = 0;  // in which it was seen
   };
 
-  struct Refused {
+  struct Example {
     std::vector<drivers::TracedCall> calls{};
-    std::size_t moves = 0;  // the fewest that were found
     bool follows_store = false;
   };
+  /// Forgotten facts may make the shortest sequence infeasible, so a refusal has several.
+  using Refused = std::map<std::size_t, Example>;  // by the number of moves
 
-  std::string shown_calls(const Refused& refused, const Site& site);
+  /// Returns the shortest sequence that runs, with its calls as text.
+  std::pair<const Example*, std::string> shown(const Refused& refused, const Site& site);
+  std::optional<std::string> with_values(const Example& example, const Site& site);
   void note(Reached found, const Moves& moves, const Surface& surface);
   [[nodiscard]] bool is_wanted(const classfile::Method* method) const {
     return request_.methods.empty() || request_.methods.contains(method);

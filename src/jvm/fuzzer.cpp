@@ -225,7 +225,7 @@ Fuzzed Fuzzer::ask(const DriverClasses& driver, const std::string& request,
                    const cage::Patience& patience) {
   std::string lines = std::exchange(is_reset_, false) ? "reset\n" : "";
   lines += fmt::format("order {}\n", order_);
-  if (!measured_.empty()) lines += "measure " + hexadecimal(measured_, "%") + "\n";
+  if (!measured_.empty()) lines += lines_by_type("measure", {{measured_, also_measured_}});
   for (const auto& [name, bytes] : driver)
     lines += fmt::format("class {} {}\n", name, hexadecimal(bytes, ""));
   const auto left =

@@ -162,6 +162,8 @@ class Fuzzer {
   /// Later runs load their classes anew, from this class path.
   /// The drivers of tests need the internal name of a class whose branches are measured.
   void reset(const std::string& class_path, const std::string& measured = {});
+  /// The branches of these classes count as those of the measured one.
+  void measure_also(std::set<std::string> classes) { also_measured_ = std::move(classes); }
   /// Starts the JVM for that class path, without waiting for it.
   void start_ahead();
   /// Later runs iterate over Set.of and Map.of in this order (orders.hpp). Only varied surroundings may have another than 0.
@@ -201,6 +203,7 @@ class Fuzzer {
 
   std::unique_ptr<HelperSession> session_;
   std::string class_path_{}, measured_{};
+  std::set<std::string> also_measured_{};
   bool is_reset_ = false;
   std::int64_t order_ = 0;
 };

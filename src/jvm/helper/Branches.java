@@ -15,11 +15,13 @@ public final class Branches {
   private static String calling, entered, caller;
   /** The internal name of the class, or null. */
   static String measured;
+  static Set<String> alsoMeasured = Set.of();
   /** Where a run would take this branch of a jump, it takes the other; a write of this name is dropped, or with an "r" stores null. */
   static String negated;
 
   static boolean isMeasured(String className) {
-    return measured != null && (className.replace('.', '/') + "$").startsWith(measured + "$");
+    String name = className.replace('.', '/');
+    return measured != null && ((name + "$").startsWith(measured + "$") || alsoMeasured.contains(name));
   }
 
   /** A class that has no room for the calls runs without them. */

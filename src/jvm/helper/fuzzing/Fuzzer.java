@@ -146,7 +146,10 @@ final class Fuzzer implements Runnable {
         }
         case "reset" -> reset();
         case "order" -> useOrder(Long.parseLong(request[1]));
-        case "measure" -> Branches.measured = decoded(1);
+        case "measure" -> {
+          Branches.measured = decoded(1);
+          Branches.alsoMeasured = decodedFrom(2);
+        }
         default -> {
           String number = request[request.length - 1];
           request[request.length - 1] = "";
