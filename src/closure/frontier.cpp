@@ -116,6 +116,9 @@ std::vector<TracedCall> calls_of(const std::vector<const Move*>& moves, const Su
     std::vector<Operand> operands, kept;
     std::ranges::transform(move->operands, std::back_inserter(operands), operand);
     if (move->test != nullptr && !move->omits_test && (move->writes || move == moves.back())) {
+      // A test that writes nothing need not come twice.
+      if (!calls.empty() && calls.back().callee == move->test->callable && !calls.back().writes)
+        writers.erase(calls.size() - 1);
       writers.insert(calls.size());
       calls.push_back({.callee = move->test->callable, .operands = operands, .is_true = true});
     }
