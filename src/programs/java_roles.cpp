@@ -40,7 +40,8 @@ class RoleFinder {
   }
 
   static bool is_initializer(const syntax::Method& m) {
-    return m.kind == syntax::Method::Kind::of_class && m.name.starts_with("initialise-");
+    return m.kind == syntax::Method::Kind::of_class &&
+           lower::role_by_name(m.name) == lower::MethodRole::initialiser;
   }
 
   /// Lowering writes `(if (Initialised $ is-C) true else (C @ initialise-C))` before each use of a class.
@@ -54,27 +55,28 @@ class RoleFinder {
            is_initializer(program_[call->target]) && cannot_fail(call->target);
   }
 
-  /// The class of the entry is initialized before the invariant runs. Others may only store constants in static fields.
+  /// The class of the entry is initialized before the invariant runs. Others may only store constants in their own fields.
   [[nodiscard]] bool cannot_fail(MethodId initializer) const {
     const syntax::Method& m = program_[initializer];
     if (m.is_library || m.owner == program_.entry_owner) return true;
     for (const ExprId step : syntax::children(program_[m.body].node))
       if (std::holds_alternative<syntax::Try>(program_[step].node))
-        return stores_constants(syntax::children(program_[step].node).front());
-    return stores_constants(m.body);
+        return stores_constants(syntax::children(program_[step].node).front(), m.owner);
+    return stores_constants(m.body, m.owner);
   }
 
-  [[nodiscard]] bool stores_constants(ExprId e) const {
+  [[nodiscard]] bool stores_constants(ExprId e, syntax::ClassId of) const {
     const syntax::Node& node = program_[e].node;
     const auto* write = std::get_if<syntax::WriteField>(&node);
-    const bool is_plain = (write != nullptr && write->of_class) ||
-                          std::holds_alternative<syntax::Begin>(node) ||
+    const bool is_own = write != nullptr && write->of_class &&
+                        (write->variable == program_[of].name || write->variable == "Initialised");
+    const bool is_plain = is_own || std::holds_alternative<syntax::Begin>(node) ||
                           std::holds_alternative<syntax::Boolean>(node) ||
                           std::holds_alternative<syntax::Null>(node) ||
                           std::holds_alternative<syntax::Integer>(node) ||
                           std::holds_alternative<syntax::Decimal>(node);
     return is_plain && std::ranges::all_of(syntax::children(node),
-                                           [this](ExprId part) { return stores_constants(part); });
+                                           [&](ExprId part) { return stores_constants(part, of); });
   }
 
   void add_method(MethodId id) {
@@ -83,7 +85,8 @@ class RoleFinder {
     if (m.role == syntax::Method::Role::wrapper || is_initializer(m))
       add_written_statics(m.body, is_initializer(m) && owner == "java/lang/System");
     const std::string name = lower::source_member(program_, m.name);
-    if (m.kind == syntax::Method::Kind::of_class && m.name.starts_with("constant-"))
+    if (m.kind == syntax::Method::Kind::of_class &&
+        lower::role_by_name(m.name) == lower::MethodRole::constant)
       roles_.printers.insert(id);
     if (is_printer(m, owner, name)) roles_.printers.insert(id);
     if (owner == models::kLawfulElement.name && (name == "below" || name == "above"))
@@ -112,7 +115,7 @@ class RoleFinder {
         });
     if (!has_plain_arguments) return false;
     if (owner == kStream) return name == "print" || name == "println" || name == "flush";
-    if (m.role == syntax::Method::Role::constructor || m.name.starts_with("init-"))
+    if (m.role == syntax::Method::Role::constructor || lower::may_be_lowered_as("<init>", m.name))
       return owner == kBuilder && m.parameters.empty();
     return (owner == kBuilder || owner == "java/lang/AbstractStringBuilder") &&
            (name == "append" || name == "toString" || name == "toNewString");

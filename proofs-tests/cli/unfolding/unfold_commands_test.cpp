@@ -82,6 +82,10 @@ TEST(UnfoldedRun, AnInvariantThatDoesNotFitIsGuardedWithTheReason) {
   EXPECT_TRUE(reason("(bool down [int n] ((n <= 0) or (this @ down (n - 1)))) (bool valid (this @ "
                      "down (this $ count)))")
                   .starts_with("down has a recursion that does not descend"));
+  EXPECT_TRUE(
+      reason("(bool valid (var Node n := (this $ root) in (begin (while (n != null) (begin "
+             "(throw (if (n $ red) (break) else (new Exception))) (n := (n $ left)))) true)))")
+          .starts_with("valid jumps out of the operand of a throw"));
 }
 
 TEST(UnfoldedRun, AStoppedRunNamesItOnlyIfTheInvariantFits) {

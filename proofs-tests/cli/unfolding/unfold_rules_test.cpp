@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The cases of the rules of unfolding, whose cards are in the rule book. Each suite has the name of its rule.
+#include <algorithm>
+
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include "programs.hpp"
@@ -113,6 +116,44 @@ TEST(UnfoldPrune, AClampOfTheProgramIsNoOverflow) {
     (bool valid (this @ sized (this $ root)))
     (bool test (if ((this @ size-of (this $ root)) > 100) true else false)))";
   EXPECT_EQ(results_of(run_of(methods, {"--k", "2"})), (Words{"false", "false"}));
+}
+
+TEST(UnfoldPrune, AShiftByAnArgumentMayOverflow) {
+  const auto results = [](const std::string& operation, const std::string& argument) {
+    const std::string methods = fmt::format(
+        R"((bool clear [Node n] [int d] ((n = null) or ((((n $ key) {} d) = 0) and (this @ clear (n $ left) d))))
+      (bool valid (this @ clear (this $ root) {}))
+      (bool test (if (((this $ root) != null) and (((this $ root) $ key) != 0)) true else false)))",
+        operation, argument);
+    return results_of(run_of(methods, {"--k", "2"}));
+  };
+  EXPECT_EQ(std::ranges::count(results("<<", "4"), "true"), 1);
+  EXPECT_EQ(std::ranges::count(results("*", "16"), "true"), 1);
+  EXPECT_EQ(std::ranges::count(results("<<", "0"), "true"), 0);
+  EXPECT_EQ(std::ranges::count(results("+", "0"), "true"), 0);
+}
+
+/// The invariant fixes the key, so a wrong operator leaves the input of lazy initialization without a path.
+TEST(UnfoldUnfold, EachOperatorIsThatOfTheMachineOnConstantsAndOnFields) {
+  const Words numbers{"-2147483648", "-9", "-1", "1", "7", "33", "2147483647"};
+  for (const std::string op : {"+", "-", "*", "/", "%", "&", "|", "^", "<<", ">>", ">>>"}) {
+    std::string sum = "0";
+    const auto add = [&](const std::string& a, const std::string& b) {
+      sum = "((" + sum + " * 3) + (this @ apply " + a + " " + b + "))";
+    };
+    for (const std::string& a : numbers)
+      for (const std::string& b : numbers) add(a, b);
+    const ScratchFile file(tree_with(fmt::format(
+        R"((int apply [int a] [int b] (a {0} b))
+      (bool fixed [Node n] ((n = null) or (and ((n $ size) = -9) ((n $ key) = {1})
+        ((this $ count) = ((this @ apply (n $ size) {2}) + (this @ apply {2} (n $ size)))) (this @ fixed (n $ left)))))
+      (bool valid (this @ fixed (this $ root)))
+      (int test (if ((this $ root) = null) 0 else ((this $ root) $ key))))",
+        op, sum, op == "&" ? "7" : "-1")));
+    const ToolRun run = heapsum(unfolded({"diff", file.name(), "--k", "1"}));
+    EXPECT_TRUE(says(run, "one of 2 paths of the unfolding")) << op << run.out << run.err;
+    EXPECT_EQ(run.exit_code, 0) << op;
+  }
 }
 
 TEST(UnfoldConfirm, LemmasFromAFewCompletionsConfirmAllOtherPaths) {

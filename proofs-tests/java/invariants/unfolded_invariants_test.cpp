@@ -75,6 +75,19 @@ TEST_F(UnfoldedJava, OnlyAnInitializerThatCannotFailIsSkipped) {
   EXPECT_TRUE(ends(storing("1"), 0, "every valid input of up to 2 levels"));
 }
 
+TEST_F(UnfoldedJava, AnInitializerThatWritesToAnotherClassIsNotSkipped) {
+  const std::string flagging = R"(static boolean flag;
+    static class H { static { flag = true; } static boolean fine() { return true; } }
+    boolean ok(N n) { return n == null || H.fine() && n.key >= 0 && ok(n.left); })";
+  EXPECT_TRUE(says(keeps(flagging, "root.key = 1;", 2), "not unfolded because"));
+}
+
+TEST_F(UnfoldedJava, AStaticSentinelIsNamedAsTheReason) {
+  const std::string ending = R"(static final N NIL = new N();
+    boolean ok(N n) { return n == null || n == NIL || n.key >= 0 && ok(n.left); })";
+  EXPECT_TRUE(ends(keeps(ending, "root.key = -1;", 2), 10, "reads the static field NIL"));
+}
+
 TEST_F(UnfoldedJava, AStreamOfTheUserMayBeNull) {
   const std::string logging = R"(static java.io.PrintStream log = System.out;
     boolean ok(N n) { if (n == null) return true; if (n.key < 0) log.println("-"); return ok(n.left); })";

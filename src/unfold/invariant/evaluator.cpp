@@ -9,6 +9,7 @@
 #include <heapsum/syntax/children.hpp>
 
 #include "invariant/operators.hpp"
+#include "invariant/recursions.hpp"
 #include "invariant/state.hpp"
 
 namespace heapsum::unfold {
@@ -164,8 +165,10 @@ class Evaluator {
     if (is_dead()) return logic_.no;
     const Expr result = computed(logic_, e, type_of(at_), {a, b});
     const Expr exact = unwrapped(result);
-    if (!hooks_.may_wrap || is(exact, result)) return result;
-    const Expr overflows = logic_.negated(logic_.is_input(exact, type_of(at_)));
+    if (!hooks_.may_wrap) return result;
+    // With other operands, such as a known distance of a shift, the same operation may have an exact value.
+    const Expr overflows =
+        is(exact, result) ? logic_.yes : logic_.negated(logic_.is_input(exact, type_of(at_)));
     return hooks_.may_wrap(at_, logic_.both(state_.guard, overflows)) ? result : exact;
   }
 
@@ -214,7 +217,14 @@ class Evaluator {
         condition, [&] { return Exprs{then()}; }, [&] { return Exprs{otherwise()}; })[0];
   }
 
+  [[nodiscard]] bool starts_initializer(const syntax::If& e) const {
+    const auto* flag = std::get_if<syntax::ReadField>(&program_[e.condition].node);
+    return flag != nullptr && flag->of_class && plan_.roles.initialized.contains(flag->slot) &&
+           std::holds_alternative<syntax::Boolean>(program_[e.then_branch].node);
+  }
+
   Expr of(const syntax::If& e) {
+    if (starts_initializer(e)) refuse("starts a class initializer that may fail");
     return chosen(
         e.condition, [&] { return value(e.then_branch); }, [&] { return value(e.else_branch); });
   }
@@ -235,8 +245,9 @@ class Evaluator {
   Expr of(const syntax::Assert& e) { return checked(e.condition, semantics::failure_of(e.duty)); }
   Expr of(const syntax::Assume& e) { return checked(e.condition, OutcomeKind::excluded); }
 
-  /// Nothing catches the exception, so the code that builds it does not matter.
-  Expr of(const syntax::Throw&) {
+  /// Nothing catches the exception, so the code that builds it matters only if it jumps away.
+  Expr of(const syntax::Throw& e) {
+    if (jumps_out_of(program_, e.value)) refuse("jumps out of the operand of a throw");
     fail_if(logic_.yes, OutcomeKind::exception);
     return logic_.null;
   }
@@ -364,7 +375,6 @@ class Evaluator {
   Expr of(const syntax::ReadField& e) {
     if (e.of_class && plan_.roles.initialized.contains(e.slot)) {
       if (plan_.roles.streams.contains(e.slot)) return logic_.printed;
-      if (e.field.starts_with("is-")) refuse("starts a class initializer that may fail");
       refuse(fmt::format("reads the static field {}, which an initializer sets", e.field));
     }
     const Expr holder = e.of_class ? logic_.statics : used(e.object);

@@ -31,7 +31,7 @@ struct Hooks {
   std::function<bool(const Expr&)> is_object{};
   /// Is told of each comparison of two references, neither of which is `null`.
   std::function<void(const Expr&, const Expr&)> compare{};
-  /// Is asked at each operation that may wrap around, and then overflows under this condition. Unset: all may.
+  /// Is asked at each arithmetic operation, which overflows at most under this condition. Unset: all may.
   std::function<bool(syntax::ExprId, const Expr& overflows)> may_wrap{};
   /// For the search for roots: each recursive call goes to `call` as it is.
   bool has_roots = true;

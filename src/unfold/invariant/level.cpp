@@ -58,7 +58,7 @@ Hooks recording(Logic& logic, Level& into, Reader read) {
   const auto call = [&](RecursionId id, const Exprs& arguments, const Expr& guard) {
     for (Level::Call& earlier : into.calls)
       if (earlier.recursion == id &&
-          std::ranges::equal(earlier.arguments, arguments, ByAddress())) {
+          std::ranges::equal(earlier.arguments, arguments, ByIdentity())) {
         earlier.guard = logic.either(earlier.guard, guard);
         return earlier.results;
       }

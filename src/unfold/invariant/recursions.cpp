@@ -200,6 +200,20 @@ std::vector<ExprId> parts_of(const Program& program, const syntax::Roles& roles,
   return all;
 }
 
+bool jumps_out_of(const Program& program, ExprId whole) {
+  std::vector all{whole};
+  std::set<ExprId> targets;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const syntax::Node& node = program[all[i]].node;
+    if (const auto* e = std::get_if<syntax::Goto>(&node)) targets.insert(e->blocks);
+    if (const auto* e = std::get_if<syntax::BreakLoop>(&node)) targets.insert(e->loop);
+    if (const auto* e = std::get_if<syntax::ContinueLoop>(&node)) targets.insert(e->loop);
+    std::ranges::copy(syntax::children(node), std::back_inserter(all));
+  }
+  for (const ExprId part : all) targets.erase(part);
+  return !targets.empty();
+}
+
 std::vector<Recursion> recursions_of(const Program& program, const syntax::Roles& roles) {
   CallGraph graph(program, roles);
   std::set<MethodId> methods;

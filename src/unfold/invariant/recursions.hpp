@@ -20,4 +20,7 @@ std::set<syntax::MethodId> methods_of_entry(const syntax::Program& program,
 std::vector<syntax::ExprId> parts_of(const syntax::Program& program, const syntax::Roles& roles,
                                      syntax::ExprId whole);
 
+/// True if a part of the expression jumps to a loop or a block around it.
+bool jumps_out_of(const syntax::Program& program, syntax::ExprId whole);
+
 }  // namespace heapsum::unfold

@@ -179,7 +179,7 @@ class Existence::Lesson {
 
   const Level::Call* made_with(RecursionId id, const Exprs& arguments) {
     for (const Level::Call& call : made_[arguments[logic_.plan.recursions[id].root]])
-      if (call.recursion == id && std::ranges::equal(call.arguments, arguments, ByAddress()))
+      if (call.recursion == id && std::ranges::equal(call.arguments, arguments, ByIdentity()))
         return &call;
     return nullptr;
   }

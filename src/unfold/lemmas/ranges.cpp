@@ -112,21 +112,22 @@ class Derivation {
     return row;
   }
 
-  /// Returns the operations that may overflow. The proof for one uses only the calls before it, which have ended normally.
-  std::set<syntax::ExprId> wrapping(RecursionId id) {
+  /// Returns the operations that never overflow. The proof for one uses only the calls before it, which have ended normally.
+  std::set<syntax::ExprId> exact_operations(RecursionId id) {
     const Scope scope(facts_);
     Level level{measures_[id].level.arguments};
-    std::set<syntax::ExprId> found;
+    std::set<syntax::ExprId> proved, unproved;
     Hooks hooks = recording(logic_, level);
     hooks.may_wrap = [&](syntax::ExprId at, const Expr& overflows) {
       const Scope before(facts_);
       facts_.add(level.types(logic_, id));
       assume_calls(level, rows.back());
-      if (!facts_.refutes(overflows)) found.insert(at);
+      (facts_.refutes(overflows) ? proved : unproved).insert(at);
       return true;
     };
     evaluated(logic_, hooks, id, level.arguments);
-    return found;
+    for (const syntax::ExprId at : unproved) proved.erase(at);
+    return proved;
   }
 
   std::vector<Row> rows;  // by the number of levels
@@ -216,7 +217,7 @@ class Derivation {
 /// The last row holds for any number of levels, unless there is one for each number up to the bound.
 struct Ranges::Table {
   std::vector<Row> rows;
-  std::vector<std::set<syntax::ExprId>> wrapping;  // by recursion
+  std::vector<std::set<syntax::ExprId>> exact_operations;  // by recursion
 };
 
 Ranges::Ranges(Logic& logic, const Limits& limits, Costs& costs, std::shared_ptr<const Table> known)
@@ -235,12 +236,12 @@ Ranges::Ranges(Logic& logic, const Limits& limits, Costs& costs, std::shared_ptr
   if (grows && rows < limits.levels) derivation.rows.push_back(derivation.for_any_depth());
   Table table{derivation.rows, {}};
   for (RecursionId id = 0; id < measures_.size(); ++id)
-    table.wrapping.push_back(derivation.wrapping(id));
+    table.exact_operations.push_back(derivation.exact_operations(id));
   table_ = std::make_shared<const Table>(std::move(table));
 }
 
 bool Ranges::may_wrap(RecursionId recursion, syntax::ExprId operation) const {
-  return table_->wrapping[recursion].contains(operation);
+  return !table_->exact_operations[recursion].contains(operation);
 }
 
 // UNFOLD unfold/prune                                        ours

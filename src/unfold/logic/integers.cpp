@@ -45,7 +45,7 @@ class Integers {
       case NumberKind::bit_and: return a.is_numeral() ? masked(b, a) : masked(a, b);
       case NumberKind::bit_or: return value_of(bits_of(a) | bits_of(b));
       case NumberKind::bit_xor:
-        if (literal_in(a) == -1 || literal_in(b) == -1) return -1 - (a.is_numeral() ? b : a);
+        if (literal_in(a) == -1 || literal_in(b) == -1) return -1 - (literal_in(a) == -1 ? b : a);
         return value_of(bits_of(a) ^ bits_of(b));
       case NumberKind::shift_left:
       case NumberKind::shift_right:

@@ -36,14 +36,15 @@ inline bool is(const z3::expr& a, const z3::expr& b) {
   return static_cast<Z3_ast>(a) == static_cast<Z3_ast>(b);
 }
 
-struct ByAddress {
-  std::size_t operator()(const Expr& e) const { return std::hash<Z3_ast>()(e); }
+/// No hash may depend on an address. A table frees its terms in its own order, Z3 gives their numbers to new terms, and the
+/// numbers steer its search, and so the counted work.
+struct ByIdentity {
+  std::size_t operator()(const Expr& e) const { return Z3_get_ast_id(e.ctx(), e); }
   bool operator()(const Expr& a, const Expr& b) const { return is(a, b); }
 };
-/// No result may depend on the order of these.
 template <typename T>
-using ExprMap = std::unordered_map<Expr, T, ByAddress, ByAddress>;
-using ExprSet = std::unordered_set<Expr, ByAddress, ByAddress>;
+using ExprMap = std::unordered_map<Expr, T, ByIdentity, ByIdentity>;
+using ExprSet = std::unordered_set<Expr, ByIdentity, ByIdentity>;
 
 inline Z3_decl_kind kind_of(const z3::expr& e) { return e.decl().decl_kind(); }
 Exprs operands_of(const Expr& e);

@@ -97,7 +97,7 @@ Exprs Calls::wait(const Level::Call& made, std::uint32_t level) {
   auto known = std::ranges::find_if(subtree.calls, [&](std::size_t i) {
     const Call& c = calls_[i];
     return c.recursion == made.recursion && c.level == level &&
-           std::ranges::equal(c.arguments, made.arguments, ByAddress());
+           std::ranges::equal(c.arguments, made.arguments, ByIdentity());
   });
   if (known == subtree.calls.end()) {
     facts_.append(subtree.calls, calls_.size());

@@ -43,7 +43,7 @@ Hooks Rechecks::hooks(const ChangedHeap& heap, const Recheck* caller, Endings& e
     auto call = std::find_if(rechecks_.begin() + static_cast<std::ptrdiff_t>(first),
                              rechecks_.end(), [&](const Recheck& c) {
                                return c.recursion == id &&
-                                      std::ranges::equal(c.arguments, arguments, ByAddress());
+                                      std::ranges::equal(c.arguments, arguments, ByIdentity());
                              });
     if (call == rechecks_.end()) {
       const Level::Call made{id, arguments, logic_.fresh(live.get_sort()),
