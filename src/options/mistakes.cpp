@@ -66,7 +66,30 @@ std::string too_much(const CLI::App& command, const Words& left) {
   const auto option = std::ranges::find_if(
       left, [](const std::string& word) { return word.size() > 1 && word[0] == '-'; });
   if (option != left.end()) return no_option(command, *option);
-  return fmt::format("{} is one argument too many", left.front());
+  const std::string_view hint =
+      command.get_name() == "diff"
+          ? "\n  hint: diff compares two policies on one program; heapsum equiv OLD NEW compares "
+            "two versions"
+          : "";
+  return fmt::format("{} is one argument too many{}", left.front(), hint);
+}
+
+/// Returns a line with a hint if --format was refused because it names an image format.
+std::string picture_hint(const CLI::App& command, std::string_view message) {
+  if (!message.starts_with("--format: ")) return {};
+  const CLI::Option* format = command.get_option_no_throw("--format");
+  if (format == nullptr || format->results().empty()) return {};
+  const std::string& kind = format->results().back();
+  if (kind != "svg" && kind != "png" && kind != "pdf") return {};
+  if (std::ranges::count(CLI::detail::split(format->get_type_name(), '|'), "dot") > 0)
+    return fmt::format("\n  hint: Graphviz draws the picture: --format dot | dot -T{0} > FILE.{0}",
+                       kind);
+  if (command.get_option_no_throw("--dot") != nullptr)
+    return fmt::format(
+        "\n  hint: --dot DIR writes each counterexample for Graphviz, and dot -T{} draws it", kind);
+  if (command.get_option_no_throw("--plot") != nullptr)
+    return "\n  hint: --plot FILE.svg draws the results";
+  return {};
 }
 
 }  // namespace
@@ -84,7 +107,8 @@ std::string mistake_in(const CLI::App& app, const std::vector<std::string>& give
   if (command.empty()) return without_command(app, given);
   const Words left = command[0]->remaining();
   const bool is_extra = wrong.get_exit_code() == static_cast<int>(CLI::ExitCodes::ExtrasError);
-  return is_extra && !left.empty() ? too_much(*command[0], left) : wrong.what();
+  if (is_extra && !left.empty()) return too_much(*command[0], left);
+  return wrong.what() + picture_hint(*command[0], wrong.what());
 }
 
 void warn(const std::string& option, const std::string& why) {

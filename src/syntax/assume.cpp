@@ -26,6 +26,28 @@ bool is_primitive(std::string_view type) {
   return std::ranges::find(kAll, type) != kAll.end();
 }
 
+bool can_be_assumed(const Method& m) {
+  return m.result.name == "bool" && m.parameters.empty() != (m.kind == Method::Kind::of_class);
+}
+
+/// Returns a hint that lists the methods which --assume-method accepts.
+std::string assumable_methods(const Program& program) {
+  constexpr std::size_t kMostCandidates = 8;
+  std::vector<std::string> all;
+  for (const Class& c : program.classes)
+    for (const MethodId id : c.methods)
+      if (const Method& m = program[id]; can_be_assumed(m) && m.role == Method::Role::ordinary)
+        all.push_back(fmt::format("{}.{}", c.name, m.name));
+  if (all.empty())
+    return "no method can be assumed; write an instance method without parameters that returns "
+           "bool";
+  if (all.size() > kMostCandidates) {
+    all.resize(kMostCandidates);
+    all.emplace_back("...");
+  }
+  return fmt::format("these methods can be assumed: {}", fmt::join(all, ", "));
+}
+
 class Assumer {
  public:
   Assumer(Program& program, const std::string& invariant) : program_(program) {
@@ -40,10 +62,11 @@ class Assumer {
     const Method* entry = find_method(program_.entry_class, program_.entry_method);
     if (asked == nullptr)
       return Refusal{fmt::format("there is no method {}{}{} to assume", class_,
-                                 method_.empty() ? "" : ".", method_)};
+                                 method_.empty() ? "" : ".", method_),
+                     assumable_methods(program_)};
     if (entry == nullptr) return {};  // check_types says so
     const bool is_static = asked->kind == Method::Kind::of_class;
-    if (asked->parameters.empty() == is_static || asked->result.name != "bool")
+    if (!can_be_assumed(*asked))
       return Refusal{fmt::format("{}.{} cannot be assumed", class_, method_),
                      "it must return a boolean; an instance method takes no parameters, and a "
                      "static one takes those that "

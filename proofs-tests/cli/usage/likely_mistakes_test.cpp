@@ -94,6 +94,69 @@ TEST_F(LikelyMistakes, AMethodWithoutTheBracketsOfItsListGetsOneError) {
   EXPECT_EQ(run.err.find("error:"), run.err.rfind("error:")) << run.err;
 }
 
+TEST_F(LikelyMistakes, TwoExpressionsAfterInAreSentToBegin) {
+  folder_.write("two.javalite", "(((class A () ((int f (var int x := 0 in (x := 1) x))))) (A f))");
+  EXPECT_TRUE(ends(folder_.run("heapsum run two.javalite"), 2,
+                   "several expressions after 'in' go into (begin e ...)"));
+  folder_.write("none.javalite", "(((class A () ((int f (var int x := 0 in))))) (A f))");
+  EXPECT_TRUE(
+      ends(folder_.run("heapsum run none.javalite"), 2, "its form is (var T x := e in e)\n"));
+}
+
+TEST_F(LikelyMistakes, ParametersInOnePairOfBracketsAreToldFromALongerBody) {
+  const auto run_with = [&](const std::string& list) {
+    folder_.write("a.javalite", "(((class A () ((int f " + list + " 1)))) (A f))");
+    return folder_.run("heapsum run a.javalite");
+  };
+  for (const char* list : {"[int a, int b]", "[int a,int b]", "[int a, b]", "[A a bool b]",
+                           "[(array int) a int b]", "([int a, int b])"})
+    EXPECT_TRUE(ends(run_with(list), 2, "each parameter has its own brackets")) << list;
+  for (const char* list : {"(a := 1)", "(begin a b c)", "(this @ f a)", "(a := \"b, c\")"})
+    EXPECT_TRUE(ends(run_with(list), 2, "a longer body goes into (begin e ...)")) << list;
+}
+
+TEST_F(LikelyMistakes, AnUnknownInvariantGetsTheMethodsThatCanBeAssumed) {
+  folder_.write("a.javalite", R"((((class A () ((bool ok true) (bool has [int n] true) (int size 0)
+    (static bool fine [A a] true) (static bool always true)))) (A size)))");
+  const std::string hint = "hint: these methods can be assumed: A.ok, A.fine\n";
+  for (const std::string name : {"valid", "A.valid", "B.ok", "A.ok --assume-method valid"}) {
+    const std::string rest = " a.javalite --assume-method " + name;
+    EXPECT_TRUE(ends(folder_.run("heapsum run" + rest), 2, hint)) << name;
+    EXPECT_TRUE(ends(folder_.run("heapsum check" + rest), 2, hint)) << name;
+    EXPECT_TRUE(ends(folder_.run("heapsum equiv a.javalite" + rest), 1, hint)) << name;
+  }
+  EXPECT_TRUE(ends(folder_.run("heapsum run cell.javalite --assume-method valid"), 2,
+                   "hint: no method can be assumed; write an instance method"));
+}
+
+TEST_F(LikelyMistakes, AnUnknownInvariantOfTwoJavaVersionsGetsTheLikelyOnes) {
+  folder_.write("T.java", R"(class T {
+    boolean repOK() { return true; }
+    boolean has(int n) { return false; }
+    int size() { return 0; } })");
+  EXPECT_TRUE(ends(folder_.run("heapsum equiv T.java T.java --assume-method valid"), 1,
+                   "no method valid\n  hint: these methods can be assumed: T.repOK\n"));
+}
+
+TEST_F(LikelyMistakes, DiffOfTwoProgramsNamesEquiv) {
+  EXPECT_TRUE(ends(folder_.run("heapsum diff cell.javalite cell.javalite"), 1,
+                   "heapsum equiv OLD NEW compares two versions"));
+  EXPECT_TRUE(ends(folder_.run("heapsum run cell.javalite cell.javalite"), 1,
+                   "too many\n  hint: heapsum run --help"));
+}
+
+TEST_F(LikelyMistakes, AnImageFormatNamesTheOptionThatDrawsThePicture) {
+  for (const auto& [command, hint] :
+       {std::pair("run --format svg", "--format dot | dot -Tsvg > FILE.svg"),
+        {"enumerate --format=png", "--format dot | dot -Tpng > FILE.png"},
+        {"check --format svg", "--dot DIR writes each counterexample for Graphviz"},
+        {"compare --format svg", "--plot FILE.svg"},
+        {"diff --format svg", "hint: heapsum diff --help"},
+        {"run --format xml", "hint: heapsum run --help"}})
+    EXPECT_TRUE(ends(folder_.run(std::string("heapsum ") + command + " cell.javalite"), 1, hint))
+        << command;
+}
+
 TEST_F(LikelyMistakes, AMistypedEntryIsNotBlamedOnALineOfTheFile) {
   for (const std::string entry : {"gett", "Cell.gett", "Cel.get"})
     EXPECT_TRUE(ends(folder_.run("heapsum run cell.javalite --entry " + entry), 2,

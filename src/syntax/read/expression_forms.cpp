@@ -130,8 +130,11 @@ ExprId ExpressionParser::if_form(Span span, const Items& items) {
 }
 
 ExprId ExpressionParser::var_form(Span span, const Items& items) {
-  if (items.size() != 7 || !is_word(items[3], ":=") || !is_word(items[5], "in"))
+  if (items.size() < 7 || !is_word(items[3], ":=") || !is_word(items[5], "in"))
     return wrong_shape(span, "(var T x := e in e)");
+  if (items.size() > 7)
+    return wrong_shape(span,
+                       "(var T x := e in e); several expressions after 'in' go into (begin e ...)");
   TypeName declared = type(items[1]);
   std::string bound = name(items[2], "a variable");
   const ExprId value = expression(items[4]);

@@ -2,6 +2,7 @@
 // Data → declarations: program, classes, fields, methods, parameters.
 #include <heapsum/syntax/parse.hpp>
 
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -46,6 +47,7 @@ class ProgramParser {
   void field(DatumId at, Class& owner);
   void method(DatumId at, Class& owner);
   Parameter parameter(DatumId at);
+  [[nodiscard]] bool declares_several(const Items& items) const;
   void entry(DatumId at);
   Items list_of(DatumId at, std::string_view shape);
   void wrong(DatumId at, std::string message, std::string_view shape);
@@ -239,11 +241,34 @@ Parameter ProgramParser::parameter(DatumId at) {
   if (items.empty()) return {};
   if (items.size() != 2)
     return wrong(at, "this is not a parameter declaration",
-                 "[T x]; a longer body goes into (begin e ...)"),
+                 declares_several(items)
+                     ? "[T x]; each parameter has its own brackets and no comma: [int a] [int b]"
+                     : "[T x]; a longer body goes into (begin e ...)"),
            Parameter{};
   TypeName type = expressions_.type(items[0]);
   return {std::move(type), expressions_.name(items[1], "a parameter"),
           expressions_.where(items[1])};
+}
+
+/// Recognizes `[int a, int b]` and `[int a int b]`. Any other list may be an expression of the body.
+bool ProgramParser::declares_several(const Items& items) const {
+  const auto has_comma = [&](DatumId at) {
+    const std::string_view text = expressions_.word_at(at);
+    return !text.starts_with('"') && text.find(',') != std::string_view::npos;
+  };
+  if (std::ranges::any_of(items, has_comma)) return true;
+  const auto is_type = [&](DatumId at) {
+    if (!expressions_.is_list(at)) {
+      const std::string_view text = expressions_.word_at(at);
+      return text == "bool" || text == "int" || is_identifier(text);
+    }
+    const Items parts = tree_.items(at);
+    return !parts.empty() && expressions_.is_word(parts[0], "array");
+  };
+  if (items.size() % 2 != 0) return false;
+  for (std::size_t i = 0; i < items.size(); i += 2)
+    if (!is_type(items[i]) || !is_identifier(expressions_.word_at(items[i + 1]))) return false;
+  return true;
 }
 
 void ProgramParser::entry(DatumId at) {

@@ -26,6 +26,23 @@ Error usage_error(const std::string& message) {
   return {fmt::format("heapsum: error: {}\n", message), true};
 }
 
+/// Returns a line with a hint that lists the likely invariants, or nothing if there are none.
+std::string likely_invariants(JavaVersion& version) {
+  constexpr std::size_t kMostCandidates = 8;
+  std::vector<std::string> all;
+  for (const std::string& of : version.selected)
+    if (const classfile::ClassFile* file = version.file(of))
+      for (const classfile::Method& m : file->methods)
+        if (m.descriptor == "()Z" && m.code && !m.flags.is_static() && !m.flags.is_synthetic())
+          all.push_back(fmt::format("{}.{}", classfile::java_name(of), m.name));
+  if (all.empty()) return {};
+  if (all.size() > kMostCandidates) {
+    all.resize(kMostCandidates);
+    all.emplace_back("...");
+  }
+  return fmt::format("\n  hint: these methods can be assumed: {}", fmt::join(all, ", "));
+}
+
 class JavaVersions : public Versions {
  public:
   JavaVersions(cage::Scratch scratch, ClassFiles files, Sources given)
@@ -142,9 +159,12 @@ class JavaVersions : public Versions {
     merged_.wanted = given_.before;
     for (std::string& invariant : merged_.wanted.assumed) {
       const std::vector<MemberName> found = methods_named(*files_.before, invariant);
-      if (found.size() != 1)
-        return usage_error(fmt::format("--assume-method: the old version has {} {}",
-                                       found.empty() ? "no method" : "several methods", invariant));
+      if (found.empty())
+        return usage_error(fmt::format("--assume-method: the old version has no method {}{}",
+                                       invariant, likely_invariants(*files_.before)));
+      if (found.size() > 1)
+        return usage_error(
+            fmt::format("--assume-method: the old version has several methods {}", invariant));
       invariant = fmt::format("{}.{}", classfile::java_name(found[0].owner), found[0].name);
     }
     const std::string& entry = given_.before.entry;

@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/parse.hpp>
 #include <heapsum/syntax/print.hpp>
 
 #include "merging.hpp"
@@ -122,7 +123,7 @@ class JavaliteVersions : public Versions {
   std::optional<Error> select() {
     for (const std::string& invariant : given_.before.assumed) {
       const auto found = resolved(before_, invariant, "--assume-method");
-      if (!found) return found.error();
+      if (!found) return with_candidates(found.error(), invariant);
       assumed_.push_back(found.value().of + "." + found.value().method);
     }
     for (const auto& [name, text] : before_.classes)
@@ -172,6 +173,16 @@ class JavaliteVersions : public Versions {
         fmt::format("heapsum: error: {}: {} has {} {}\n", option, version.program.source.name(),
                     found.size() > 1 ? "several methods" : "no method", given),
         true}};
+  }
+
+  /// Adds the hint that `run` gives for an unknown invariant.
+  [[nodiscard]] Error with_candidates(Error error, const std::string& invariant) const {
+    const auto is_named = [&](const auto& method) { return method.first.second == invariant; };
+    if (std::ranges::any_of(before_.methods, is_named)) return error;
+    syntax::Program copy = before_.program;
+    if (const auto refusal = syntax::assume_before_entry(copy, invariant))
+      error.message += fmt::format("  hint: {}\n", refusal->hint);
+    return error;
   }
 
   std::optional<Error> select_entry() {
