@@ -11,9 +11,10 @@ from retired_words import TOKENS, retired_in_messages, retired_words  # noqa: E4
 
 root = pathlib.Path(sys.argv[1])
 documents = [root / "README.md", root / "CHANGELOG.md", root / "CONTRIBUTING.md", *sorted((root / "docs").rglob("*.md")),
-             *sorted(f for room in ("src", "semantics", "proofs-tests", "examples", "tools") for f in (root / room).rglob("*.md"))]
+             *sorted(f for room in ("src", "semantics", "proofs-tests", "examples", "tools", "editors")
+                     for f in (root / room).rglob("*.md"))]
 FORMS = {"text", "java", "javalite", "json", "yaml"}  # of blocks that are no commands
-ROOMS = "docs|src|include|semantics|proofs-tests|examples|tools"
+ROOMS = "docs|src|include|semantics|proofs-tests|examples|tools|editors"
 complaints = []
 
 
