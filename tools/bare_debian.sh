@@ -1,43 +1,48 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# bare_debian.sh FILE.deb: the package on a Debian 12 that has never seen what it is built with. A
-# folder gets the smallest Debian; in it the package is installed with what it depends on, and used as a newcomer does.
-# Needs root and a mirror of Debian. Nothing is left behind; HEAPSUM_KEEP_BARE names a folder that is kept for next time.
+# usage: bare_debian.sh [FILE.deb]
+# Installs the package on a minimal Debian 12 and uses it. Then it builds the Dockerfile's image from that package and uses it too.
+# Without a package, the Dockerfile's first stage compiles one, as in the release workflow.
+#
+# No container engine or image registry is needed: debootstrap makes the base image, and Buildah runs each step in a chroot.
+# This needs root and a mirror of Debian. HEAPSUM_KEEP_BARE names a folder that keeps the base system for the next run.
 set -euo pipefail
-package="$1"
-bare="${HEAPSUM_KEEP_BARE:-$(mktemp -d)}"
-trap '[ -n "${HEAPSUM_KEEP_BARE:-}" ] || rm -rf --one-file-system "$bare"' EXIT
+root="$(cd "$(dirname "$0")/.." && pwd)"
+work="$(mktemp -d)"
+trap 'rm -rf --one-file-system "$work"' EXIT
+bare="${HEAPSUM_KEEP_BARE:-$work/bare}"
+buildah=(buildah --root "$work/storage" --runroot "$work/run" --storage-driver vfs)
+export BUILDAH_ISOLATION=chroot
+# shellcheck source=tools/release/expect.sh
+. "$root/tools/release/expect.sh"
 
-if [ ! -x "$bare/usr/bin/apt-get" ]; then
-  echo "bare: a Debian of the fewest packages in $bare" >&2
-  debootstrap --variant=minbase bookworm "$bare" >"$bare.log" 2>&1 || { tail -20 "$bare.log" >&2; exit 1; }
-  rm -f "$bare.log"
+# logged WHAT COMMAND…: shows the command's output only if it fails.
+logged() {
+  echo "bare: $1" >&2
+  "${@:2}" >"$work/log" 2>&1 || { tail -40 "$work/log" >&2; exit 1; }
+}
+
+[ -x "$bare/usr/bin/apt-get" ] || logged "installing a minimal Debian in $bare" debootstrap --variant=minbase bookworm "$bare"
+container="$("${buildah[@]}" from scratch)"
+"${buildah[@]}" add --quiet "$container" "$bare" / >/dev/null
+"${buildah[@]}" config --env PATH=/usr/sbin:/usr/bin:/sbin:/bin "$container"
+logged "storing it as the image debian:12" "${buildah[@]}" commit "$container" debian:12
+
+mkdir "$work/packages"
+if [ $# -gt 0 ]; then
+  cp "$1" "$work/packages"
+else
+  logged "compiling the packages with the Dockerfile" \
+    "${buildah[@]}" build --pull-never --target packages --output "$work/packages" "$root"
 fi
-# /proc is mounted for this one command, and seen by nobody else.
-inside() {
-  unshare --mount sh -c 'mount -t proc proc "$0/proc" && exec chroot "$0" "$@"' "$bare" \
-    env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive "$@"
-}
 
-# expect WHAT STATUS WORDS COMMAND…: it ends with the status, and prints the words.
-expect() {
-  local what="$1" wanted="$2" words="$3" output status=0
-  output="$(inside "${@:4}" 2>&1)" || status=$?
-  if [ "$status" -ne "$wanted" ] || [[ "$output" != *"$words"* ]]; then
-    printf 'bare: error: %s: exit code %s, %s expected, with "%s" in:\n%s\n' "$what" "$status" "$wanted" \
-      "$words" "$output" >&2
-    exit 1
-  fi
-  echo "bare: $what: as it should be"
-}
+inside() { "${buildah[@]}" run "$container" -- env LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive "$@"; }
 
-cp "$package" "$bare/heapsum.deb"
-echo "bare: $(inside dpkg-query -f '.\n' -W | wc -l) packages, and no compiler; installing $(basename "$package")" >&2
+"${buildah[@]}" copy --quiet "$container" "$work"/packages/heapsum_*.deb /heapsum.deb >/dev/null
 for tool in g++ cmake java python3; do
-  ! inside sh -c "command -v $tool" >&2 || { echo "bare: error: $tool is there already" >&2; exit 1; }
+  expect "the base system has no $tool" 0 "" sh -c "! command -v $tool"
 done
-inside apt-get update -qq >/dev/null
-inside apt-get install -y -qq --no-install-recommends /heapsum.deb >/dev/null 2>&1
+logged "installing the package alone" inside sh -c 'apt-get update && apt-get install -y --no-install-recommends /heapsum.deb'
 examples=/usr/share/doc/heapsum/examples
 expect "the version" 0 "heapsum $(inside dpkg-query -f '${Version}' -W heapsum | cut -d- -f1)" heapsum --version
 expect "an exploration" 0 "complete paths" heapsum run $examples/lists/contains.javalite
@@ -50,3 +55,7 @@ expect "completion for bash" 0 "check" bash -c '. /usr/share/bash-completion/com
 expect "completion for zsh" 0 "heapsum" cat /usr/share/zsh/vendor-completions/_heapsum
 expect "completion for fish" 0 "heapsum" cat /usr/share/fish/vendor_completions.d/heapsum.fish
 expect "all libraries are there" 1 "" sh -c 'ldd /usr/bin/heapsum | grep "not found"'
+
+logged "building the image with the Dockerfile" \
+  "${buildah[@]}" build --pull-never --build-context "packages=$work/packages" --tag heapsum "$root"
+"$root/tools/release/try_image.sh" "${buildah[@]}" run "$("${buildah[@]}" from --pull-never heapsum)" --
