@@ -20,6 +20,6 @@ expect "Python reads a report" 0 "null dereference" \
   sh -c 'heapsum run examples/lists/contains.javalite --format json --brief | python3 examples/scripts/failing_paths.py'
 expect "a JVM in the sandbox reproduces a defect" 10 "reproduced on a JVM" \
   heapsum check examples/java/Waiting.java --assume-method repOK --entry leaveThenJoin
-expect "JUnit runs a generated test" 0 "1 as expected" \
+expect "JUnit runs a generated test" 0 "1 compiled, 1 passed" \
   heapsum testgen examples/java/Waiting.java --assume-method repOK --entry leaveThenJoin --cover defects -o build/tests
 expect "Git is there for equiv --git" 0 "git version" git --version
