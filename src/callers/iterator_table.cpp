@@ -62,6 +62,11 @@ IteratorTable iterator_table(Api& api, const std::map<std::string, std::set<std:
     if (is_iterator(api.hierarchy(), type))
       for (const std::string& member : names) table.kinds[member] = kind_of_member(member);
   if (table.kinds.empty()) return table;
+  for (const auto& [type, names] : members)
+    for (const std::string& member : names)
+      if (!table.kinds.contains(member) &&
+          (member.starts_with(type + ".set(") || member.starts_with(type + ".put(")))
+        table.replacing.insert(member);
   for (std::size_t kind = 0; kind < kUnusedKind; ++kind)
     if (changes_structure(static_cast<IteratorCall>(kind))) table.ending.insert(kind);
   table.rows = transitions(iteration);

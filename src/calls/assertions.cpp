@@ -167,7 +167,8 @@ java::TestMethod asserting_walk(const Sequence& sequence, const jvm::TestRun& ru
       test.statements.push_back(throwing_line(
           s, nameable_exception(text_of(seen), api, callers::package_of(sequence.entry.owner)),
           Thrown::is_expected));
-    else if (!s.variable.empty() || (seen.kind == Seen::kNothing && s.text.ends_with(')')))
+    else if (!s.variable.empty() ||
+             (seen.kind == Seen::kNothing && (s.text.ends_with(')') || s.descriptor == "V")))
       test.statements.push_back(s.text + ";");
     else if (seen.kind != Seen::kNothing)
       test.statements.push_back(assertion_of(seen, s.expression, s.descriptor));

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/analysis/effects.hpp>
+#include <heapsum/analysis/jdk.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
 namespace heapsum::calls {
@@ -62,7 +63,54 @@ bool is_decision(Opcode op) {
          is_within(op, Opcode::tableswitch, Opcode::lookupswitch);
 }
 
+/// The call begins a stream, or may change the number of its elements. StreamSizes.java has the same test.
+bool is_counted_stream(const classfile::MethodRef& call) {
+  const std::string_view result = call.descriptor.substr(call.descriptor.find(')') + 1);
+  return call.owner.name.starts_with("java/") && result.starts_with("Ljava/util/stream/") &&
+         result.ends_with("Stream;") &&
+         analysis::is_among(call.name, "stream filter flatMap distinct");
+}
+
 }  // namespace
+
+std::set<std::uint32_t> lines_run(const classfile::MethodPlace& method, const Goals& goals) {
+  const classfile::Code& code = method.method->code.value();
+  const std::string name = goal_at(method);
+  std::set<classfile::Pc> entered, handlers;
+  if (goals.contains(name)) entered.insert(0);
+  for (const classfile::ExceptionHandler& h : code.handlers)
+    if (h.catch_type.value_or(classfile::kThrowable) != classfile::kThrowable &&
+        handlers.insert(h.handler_pc).second &&
+        goals.contains(fmt::format("{}#h{}", name, handlers.size() - 1)))
+      entered.insert(h.handler_pc);
+  std::size_t sites = 0;
+  for (const classfile::Instruction& i : code.instructions) {
+    if (!is_decision(i.opcode)) continue;
+    const auto take = [&, site = sites++](const std::string& branch, classfile::Pc to) {
+      if (goals.contains(fmt::format("{}#{}{}", name, site, branch))) entered.insert(to);
+    };
+    if (const auto* choice = std::get_if<classfile::Switch>(&i.operand)) {
+      take("d", choice->otherwise);
+      for (const classfile::SwitchCase& one : choice->cases)
+        take(fmt::format("={}", one.key), one.target);
+    } else {
+      take("j", targets(i).at(0));
+      take("f", std::next(&i)->pc);
+    }
+  }
+  std::set<std::uint32_t> lines;
+  for (std::vector<classfile::Pc> open(entered.begin(), entered.end()); !open.empty();) {
+    const classfile::Instruction& i = code.instructions[code.index_of(open.back())];
+    open.pop_back();
+    lines.insert(code.line_of(i.pc).value_or(0));
+    if (is_decision(i.opcode)) continue;
+    std::vector<classfile::Pc> next = targets(i);
+    if (goes_on(i)) next.push_back(std::next(&i)->pc);
+    for (const classfile::Pc pc : next)
+      if (entered.insert(pc).second) open.push_back(pc);
+  }
+  return lines;
+}
 
 bool Branch::is_among(const Goals& goals) const {
   return std::ranges::any_of(names, [&](const std::string& name) { return goals.contains(name); });
@@ -94,8 +142,14 @@ void Branches::add(const classfile::MethodPlace& place) {
   nest_->methods.emplace(method, place);
   const bool is_generated = m.flags.is_synthetic() && !m.name.starts_with("lambda$");
   bool is_assertion_flag = false;
-  std::size_t sites = 0;
+  std::size_t sites = 0, streams = 0;
   for (const classfile::Instruction& i : m.code->instructions) {
+    if (is_within(i.opcode, Opcode::invokevirtual, Opcode::invokeinterface) &&
+        is_counted_stream(called(c, i))) {
+      for (const int size : {0, 1, 2})
+        others_.push_back({method, 0, {fmt::format("{}#s{}={}", method, streams, size)}});
+      ++streams;
+    }
     if (is_decision(i.opcode))
       for (auto& names : names_at(i, fmt::format("{}#{}", method, sites++)))
         if (!is_generated && !is_assertion_flag)
@@ -107,7 +161,7 @@ void Branches::add(const classfile::MethodPlace& place) {
   for (const classfile::ExceptionHandler& h : m.code->handlers)
     if (h.catch_type.value_or(classfile::kThrowable) != classfile::kThrowable &&
         handlers.insert(h.handler_pc).second)
-      handlers_.push_back({method, 0, {fmt::format("{}#h{}", method, handlers.size() - 1)}});
+      others_.push_back({method, 0, {fmt::format("{}#h{}", method, handlers.size() - 1)}});
 }
 
 Goals Branches::methods_behind(const Goals& goals) const {
@@ -131,7 +185,7 @@ bool Branches::are_all_met(const Goals& goals, const Goals& met) const {
   const auto is_met = [&](const Branch& b) {
     return !reached.contains(b.method) || b.is_among(met);
   };
-  return std::ranges::all_of(all_, is_met) && std::ranges::all_of(handlers_, is_met);
+  return std::ranges::all_of(all_, is_met) && std::ranges::all_of(others_, is_met);
 }
 
 std::vector<Branch> Branches::behind(const Goals& goals) const {

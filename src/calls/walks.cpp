@@ -80,6 +80,26 @@ jvm::WalkWish walks_of(callers::Api& api, const std::string& of_class, jvm::Walk
   return wish;
 }
 
+std::optional<classfile::MethodPlace> method_behind(callers::Api& api, const std::string& member) {
+  const std::size_t dot = member.find('.'), bracket = member.find('(');
+  if (bracket == std::string::npos) return {};
+  return api.hierarchy().method(member.substr(0, dot), member.substr(dot + 1, bracket - dot - 1),
+                                member.substr(bracket));
+}
+
+void make_careful(jvm::WalkWish& wish, callers::Api& api,
+                  const std::function<bool(std::string_view, std::string_view)>& is_excluded) {
+  wish.is_careful = true;
+  wish.iterators = callers::iterator_table(api, wish.members, callers::Iteration::careful);
+  for (const auto& [type, members] : wish.members)
+    for (const std::string& member : members) {
+      const std::string_view method = std::string_view(member).substr(type.size() + 1);
+      const auto place = method_behind(api, member);
+      if (is_excluded(type, method) || (place && is_excluded(place->owner->name, method)))
+        wish.excluded.insert(member);
+    }
+}
+
 programs::Entry entry_of(const jvm::Walk::Call& call) {
   const std::size_t dot = call.member.find('.');
   return {call.member.substr(0, dot), call.member.substr(dot + 1)};

@@ -164,7 +164,8 @@ std::set<std::string> Fuzzer::shown_branches(const DriverClasses& driver,
 }
 
 Fuzzed Fuzzer::walk(const WalkWish& wish, const cage::Patience& patience) {
-  constexpr std::array kAims{"differences", "other-results", "tests", "failures", "law", "-"};
+  constexpr std::array kAims{"differences", "other-results", "tests", "failures",
+                             "law",         "checks",        "-"};
   const std::string both =
       class_path_ + (wish.other_class_path.empty() ? "" : ":") + wish.other_class_path;
   const std::vector<std::string> parts = parts_of(both);
@@ -172,10 +173,18 @@ Fuzzed Fuzzer::walk(const WalkWish& wish, const cage::Patience& patience) {
   for (const std::string& part : parts_of(wish.other_class_path))
     lines += fmt::format(" {}", std::ranges::find(parts, part) - parts.begin());
   lines += wish.has_null ? "\nnull\n" : "\n";
+  if (wish.is_careful) lines += "careful\n";
+  if (wish.is_careless) lines += "careless\n";
+  for (const auto& [name, distance] : wish.distances)
+    if (wish.aim != WalkWish::Aim::as_before)
+      lines += fmt::format("distance {} {}\n", hexadecimal(name, "%"), distance);
   const WalkRestrictions& only = wish.restrictions;
   if (only.compares_only_results) lines += "results\n";
   for (const auto& [word, names] : {std::pair("name", &wish.names),
                                     {"watched", &wish.watched},
+                                    {"excluded", &wish.excluded},
+                                    {"invariant", &wish.invariants},
+                                    {"replacing", &wish.iterators.replacing},
                                     {"ignored", &only.ignored},
                                     {"assumed", &only.assumed},
                                     {"unknown", &only.unknown},

@@ -116,6 +116,8 @@ Walk read_walk(std::istream& words) {
     walk.names.push_back(read_text(words));
   walk.calls = read_calls(words);
   walk.typed_calls = read_calls(words);
+  if (words >> count && count <= static_cast<std::size_t>(Liberty::null))
+    walk.liberty = static_cast<Liberty>(count);
   if (words >> count && count > 0) walk.failure = read_failure(words);
   return walk;
 }

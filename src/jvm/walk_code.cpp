@@ -35,11 +35,16 @@ class TermReader {
     if (!(words_ >> kind >> name >> letter >> number >> units >> count >> size)) return {};
     std::vector<callers::Operand> parts;
     while (parts.size() < size && words_) parts.push_back(term());
-    if (kind == "LITERAL") return {};
+    if (kind == "LITERAL" || kind == "INDEX") return {};
     if (kind == "NULL") return {Kind::null};
     if (kind == "RESULT") return results_[number];
-    if (kind != "CALL")
-      return {kind == "CONTAINER" ? Kind::container : Kind::lambda, 0, std::move(parts)};
+    if (kind == "CONTAINER" || kind == "RANGE") return {Kind::container, 0, std::move(parts)};
+    if (kind == "LOOP") {
+      for (const callers::Operand& call : parts)
+        if (call.kind == Kind::result) calls_.at(call.call).count = count;
+      return parts.empty() ? callers::Operand{} : parts.back();
+    }
+    if (kind != "CALL" && kind != "CHAIN") return {Kind::lambda, 0, std::move(parts)};
     const std::size_t dot = name.find('.'), bracket = std::min(name.find('('), name.size());
     const std::string descriptor = name.substr(bracket);
     const auto type = classfile::parse_method_descriptor(descriptor);

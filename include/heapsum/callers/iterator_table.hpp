@@ -24,6 +24,8 @@ struct IteratorTable {
   /// By state, of which the first is that of a new iterator. A row has three states for each kind: after a call that returns
   /// true, after one that returns anything else, and after one that throws.
   std::vector<std::vector<int>> rows{};
+  /// The members of other types that may only replace an element. The JDK's collections allow that during an iteration.
+  std::set<std::string> replacing{};
 };
 
 enum class Iteration : std::uint8_t {

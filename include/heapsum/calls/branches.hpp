@@ -8,6 +8,9 @@
 // The n-th handler of a method adds "#hn". It is a goal, but is not counted as a branch. Handlers of any Throwable, which javac
 // writes for `finally` and for resources, have no name.
 //
+// The n-th call that begins a stream or may change its length adds "#sn=0", "#sn=1" or "#sn=2", for no, one or more elements. If the
+// first two differ in a value or in the field f, it also adds "#sn=2()" or "#sn=2(f)". These are goals too, and not branches.
+//
 // The n-th write to an instance field, outside constructors, adds "#wn", and its redirection to null "#wnr". The n-th call that may be
 // one of a setter adds "#wcn", which stands for the writes of its callee. They are not goals, but a test may show them.
 #pragma once
@@ -41,6 +44,9 @@ struct Write {
   std::uint32_t line = 0;
 };
 
+/// Returns the lines of a method that runs with these goals have come to. An exception within a basic block is not seen.
+std::set<std::uint32_t> lines_run(const classfile::MethodPlace& method, const Goals& goals);
+
 /// The class path must outlive it. One thread at a time may use it and its copies.
 class Branches {
  public:
@@ -52,7 +58,7 @@ class Branches {
   [[nodiscard]] const std::vector<Write>& writes() const { return writes_; }
   /// Returns the branches of the methods among the goals, and of those that they may call.
   [[nodiscard]] std::vector<Branch> behind(const Goals& goals) const;
-  /// Those branches, and the handlers of the same methods, are among `met`.
+  /// Those branches, and the handlers and streams of the same methods, are among `met`.
   [[nodiscard]] bool are_all_met(const Goals& goals, const Goals& met) const;
 
  private:
@@ -61,7 +67,8 @@ class Branches {
   [[nodiscard]] Goals methods_behind(const Goals& goals) const;
   void add(const classfile::MethodPlace& place);
 
-  std::vector<Branch> all_{}, handlers_{};
+  std::vector<Branch> all_{};
+  std::vector<Branch> others_{};  // the goals of handlers and streams
   std::vector<Write> writes_{};
   std::shared_ptr<Nest> nest_{};
 };

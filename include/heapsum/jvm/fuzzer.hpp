@@ -77,6 +77,16 @@ struct WalkRestrictions {
   std::set<std::string> statics{};     // the static fields that are part of those states
 };
 
+/// The fact or bound of --inputs built that a walk does not keep.
+enum class Liberty : std::uint8_t {
+  none,
+  callbacks,  // a callback calls the instance
+  iteration,  // an iterator is used after a `set` or `put`
+  ties,       // a comparator ties all elements
+  aliases,    // a variable holds an array or a collection, which may be passed twice
+  null
+};
+
 /// A request for random walks over the members of a class (docs/decisions/0030-random-walks.md).
 struct WalkWish {
   enum class Aim : std::uint8_t {
@@ -85,6 +95,7 @@ struct WalkWish {
     tests,  // `names` are the goals that are met, and "shows FAULT" for each fault that is noticed
     failures,  // `names` are the members that may create the instance
     law,       // the same for breaches of the collection law
+    checks,  // of a class that the search of states has passed; `names` are "p.Thrown p.C LINE" for what it has seen
     as_before  // the walks of the last request go on
   };
 
@@ -101,6 +112,12 @@ struct WalkWish {
   /// By type, as in callers/members.hpp. A walk uses nothing else of the program.
   std::map<std::string, std::set<std::string>> members{}, producers{};
   callers::IteratorTable iterators{};  // a walk for differences or failures keeps its rules
+  /// For differences, by member and by edited method. An edited method has 0, and a member that may run one an even number.
+  std::map<std::string, std::size_t> distances{};
+  std::set<std::string> excluded{};    // these members only build states
+  std::set<std::string> invariants{};  // `checks` asserts them after each call
+  bool is_careful = false;   // long walks are frequent, and a generic array gets the caller's cast
+  bool is_careless = false;  // each walk for differences takes one liberty
 };
 
 /// A shrunk walk.
@@ -117,7 +134,9 @@ struct Walk {
       names{};  // the methods to blame, the likeliest first, or the faults that it notices
   std::vector<Call> calls{}, typed_calls{};  // javac may refuse those with type arguments
   callers::Calls as_data{};
-  std::optional<FailedRun> failure{};
+  Liberty liberty = Liberty::none;
+  std::optional<FailedRun>
+      failure{};  // `checks` has none for a broken invariant, which is the last call
 };
 
 struct Fuzzed {
@@ -134,13 +153,15 @@ struct Fuzzed {
   End end = End::done;
   std::string why{};          // refused, unavailable, no_sandbox
   bool is_built = false;      // a run came to the driver's last call, or a walk had an object
-  bool is_called = false;     // and it entered the method
+  bool is_called = false;     // and it entered the method, or a walk an edited one
   bool is_saturated = false;  // the last runs took no new branch
   unsigned unreached = 100;   // percent of the branches in the methods that the runs entered
   Draws witness{};            // of the call that covered the most
   Strings strings{};          // of the runs that took a new branch, in their order
+  /// Walks for differences have at most one: that of an initializer, a resource, or the only calls that build an object.
   std::vector<FailedRun> failures{};
-  std::vector<TestRun> tests{};  // that met a goal for the first time since reset()
+  /// They met a goal for the first time since reset(). Walks for differences have one, with the new version's branches in the edits.
+  std::vector<TestRun> tests{};
   std::vector<TestRun> samples{};
   std::vector<Walk> walks{};
   std::uint64_t work = 0;   // of walks

@@ -73,6 +73,7 @@ struct EquivFindings {
   double seconds = 0;
   std::size_t edits = 0;  // the changed methods of Java, by which the text chooses its length
   bool suits_built_inputs = false;  // a hint recommends that option
+  std::string warning{};  // a note that the text begins with: why no call has reached the edit
 };
 
 const char* word(EquivVerdict verdict);

@@ -290,7 +290,7 @@ class Exploration {
     m.reasons.insert(m.reasons.end(), doubts_.begin(), doubts_.end());
     if (!m.reasons.empty()) m.add_gap(Gap::accepted);
     if (!doubts_.empty() || !task::are_all_reasons(context_.settings.accepted, task_, all))
-      m.add_gap(Gap::open);
+      m.add_gap(doubts_.empty() && !found_.is_stopped ? Gap::bound : Gap::open);
   }
 
   void add_cuts(const char* version, const explore::Result& result,

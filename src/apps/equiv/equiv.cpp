@@ -128,7 +128,7 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
           fmt::format("heapsum: error: --ignore-field: neither version has a field {}\n", field),
           true}};
   Interim interim(all.findings, *all.versions, settings);
-  auto [rows, counterexamples, tests, grounds] =
+  auto [rows, counterexamples, tests, grounds, coverage, obstacle] =
       rows_of(*all.versions, sources, settings, job, interim);
   all.counterexamples = std::move(counterexamples);
   all.tests_by_calls = std::move(tests);
@@ -138,6 +138,11 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
     rows.emplace_back(Row{{.entry = code.entry}}).method.add_reason(code.why);
   all.findings.grounds = std::move(grounds);
   fill(all, std::move(rows), settings);
+  if (all.findings.verdict == report::EquivVerdict::inconclusive) {
+    all.findings.warning = std::move(obstacle);
+    if (!coverage.empty() && !settings.has_built_inputs)
+      all.findings.notes.push_back(std::move(coverage));
+  }
   if (sources.before.entry.empty()) std::erase_if(all.findings.methods, reaches_no_change);
   all.findings.seconds = std::chrono::duration<double>(task::Clock::now() - begin).count();
   return all;

@@ -220,7 +220,7 @@ class Comparer : public Comparisons {
     for (const std::string& reason : subject.reasons) row.method.add_reason(reason);
     if (!subject.bound.empty())
       row.method.add_reason(subject.bound,
-                            settings_.are_calls_accepted ? Gap::accepted : Gap::open);
+                            settings_.are_calls_accepted ? Gap::accepted : Gap::bound);
     row.method.is_compared = true;
     return row;
   }

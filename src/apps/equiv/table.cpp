@@ -18,7 +18,7 @@ report::EquivVerdict Table::verdict() const {
   if (!differences.empty())
     return !counts_only_calls || std::ranges::any_of(differences, has_plain_input) ? different
                                                                                    : inconclusive;
-  if (!is_compared || gap == Gap::open) return inconclusive;
+  if (!is_compared || gap > Gap::accepted) return inconclusive;
   return gap == Gap::accepted ? within_bounds : equivalent;
 }
 

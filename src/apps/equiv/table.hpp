@@ -10,8 +10,8 @@
 
 namespace heapsum::equiv {
 
-/// What a comparison has left out: nothing, only inputs beyond a bound that the user accepts, or anything else.
-enum class Gap : std::uint8_t { none, accepted, open };
+/// What a comparison has left out: nothing, only inputs beyond a bound that the user accepts or does not accept, or anything else.
+enum class Gap : std::uint8_t { none, accepted, bound, open };
 
 /// The fields up to `states` are those of report::MethodEquivalence.
 struct Table {

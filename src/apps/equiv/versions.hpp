@@ -144,6 +144,9 @@ struct CallsWish {
   auto operator<=>(const CallsWish&) const = default;
 };
 
+/// By method, as java/distances.hpp defines them.
+using Distances = std::map<classfile::MemberName, std::size_t>;
+
 /// The classes of --inputs built.
 struct BuiltClasses {
   struct Compared {
@@ -156,6 +159,8 @@ struct BuiltClasses {
   std::map<std::string, classfile::MemberName>
       edits{};  // those of Versions::changed that have to run in a search
   std::function<bool(const std::string& of, const classfile::Method&)> is_unchanged{};
+  std::vector<std::string> notes{};  // on the edits that no search compares
+  bool are_chosen = false;           // by `equiv` itself (states/chosen.hpp), and not by the option
 
   [[nodiscard]] bool has(const std::string& name) const {
     return std::ranges::count(compared, name, &Compared::name) > 0;
@@ -177,6 +182,12 @@ class Versions {
   virtual std::vector<std::string> omissions(const std::set<std::string>& /*trusted*/) {
     return {};
   }
+  /// Returns what calls with these goals (calls/branches.hpp) have run of the edits, as a sentence.
+  virtual std::string coverage_of_edits(const std::set<std::string>& /*goals*/) { return {}; }
+  /// Returns the edited classes within the scope of --inputs built, each with the names of the rows that its pair stands in for.
+  virtual std::map<std::string, std::set<std::string>> edited_containers() { return {}; }
+  /// Sets `built` for some of those classes. Returns whether it could.
+  virtual bool choose_built(const std::vector<std::string>& /*classes*/) { return false; }
   /// Some class of either version has the field, "C.f" or "f".
   [[nodiscard]] virtual bool has_field(const std::string& name) const = 0;
 
@@ -184,6 +195,7 @@ class Versions {
   std::map<std::string, report::PlaceInSource> changed{};  // methods that some subject has to reach
   std::set<std::string> decided{};  // methods whose own edits were proved harmless
   std::vector<std::string> added{}, removed{}, notes{};
+  Distances distances{};
   std::set<std::string> unread_fields{};  // only one version has them, and no code of it reads them
   std::optional<programs::JavaPlace> java_before{}, java_after{};
   std::vector<std::string> classes{};       // of Java, by their internal names

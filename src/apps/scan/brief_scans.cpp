@@ -11,6 +11,7 @@
 
 #include "collection.hpp"
 #include "hunter.hpp"
+#include "walks.hpp"
 
 namespace heapsum::scan {
 
@@ -57,6 +58,19 @@ class ScansOfList final : public check::BriefScans {
   void search(const std::set<programs::Entry>& methods) override {
     run(methods, settings_.trust == jvm::Trust::caged ? Passes::both : Passes::symbolic,
         kWorkOfSuspect * methods.size());
+  }
+
+  std::vector<jvm::Walk> walk(const jvm::WalkWish& wish) override {
+    if (settings_.trust != jvm::Trust::caged) return {};
+    const programs::JavaPlace& place = list_.project->place();
+    auto& idle = settings_.jvms->idle;
+    if (idle.empty()) idle.push_back(std::make_unique<jvm::Fuzzer>(place.home, settings_.trust));
+    idle.back()->reset(place.class_path);
+    jvm::Fuzzed found = idle.back()->walk(wish, settings_.budget.until(end_));
+    std::erase_if(found.walks, [&](const jvm::Walk& one) {
+      return found.is_refused || (one.failure && !is_of_program(*one.failure));
+    });
+    return std::move(found.walks);
   }
 
   [[nodiscard]] const std::vector<check::ReachedBug>& bugs() const override { return bugs_; }

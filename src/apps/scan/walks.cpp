@@ -9,13 +9,6 @@
 namespace heapsum::scan {
 namespace {
 
-/// A long run may be a recursion that tries all cases.
-bool may_end(const jvm::Walk& walk) {
-  const auto& stack = walk.failure->stack;
-  return walk.failure->exception.empty() && !stack.empty() &&
-         std::ranges::count(stack, stack[0].method, &jvm::FailedRun::Frame::method) > 1;
-}
-
 Failed failure_of(const jvm::Walk& walk, const ConcreteContext& context,
                   const check::Attempt& attempt) {
   Failed failed{.traits = drivers::InputTraits{}, .subject = walk.failure->subject};
@@ -36,6 +29,13 @@ Failed failure_of(const jvm::Walk& walk, const ConcreteContext& context,
 }
 
 }  // namespace
+
+bool is_of_program(const jvm::FailedRun& run) {
+  const bool may_end =
+      run.exception.empty() && !run.stack.empty() &&
+      std::ranges::count(run.stack, run.stack[0].method, &jvm::FailedRun::Frame::method) > 1;
+  return !may_end && !is_of_environment(run);
+}
 
 std::optional<jvm::WalkWish> walks_for(const Group& group, const std::string& of_class,
                                        const drivers::LawCase* law) {
@@ -62,7 +62,7 @@ Found run_walks(const ConcreteContext& context, const Search& search,
   if (is_last(fuzzed, found) && fuzzed.walks.empty()) return found;
   for (const Goal& goal : search.goals) found.goals.push_back({goal});
   for (const jvm::Walk& walk : fuzzed.walks) {
-    if (fuzzed.is_refused || !walk.failure || is_of_environment(*walk.failure) || may_end(walk) ||
+    if (fuzzed.is_refused || !walk.failure || !is_of_program(*walk.failure) ||
         context.drivers.breach(walk.as_data, {attempt.rules}))
       continue;
     auto last = found.goals.begin();

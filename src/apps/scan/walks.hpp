@@ -6,6 +6,9 @@
 
 namespace heapsum::scan {
 
+/// The failure of a walk is not due to its environment, and is not a long recursion, which may just try all cases.
+bool is_of_program(const jvm::FailedRun& run);
+
 /// Returns nothing unless the class has state and callers can create it. `law` is that of the goals, if they have one.
 std::optional<jvm::WalkWish> walks_for(const Group& group, const std::string& of_class,
                                        const drivers::LawCase* law);

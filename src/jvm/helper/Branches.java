@@ -59,6 +59,11 @@ public final class Branches {
     isNoting = true;
   }
 
+  /** The names of the next run join those since begin(). */
+  static void resume() {
+    runner = Thread.currentThread();
+  }
+
   /** The next run has this fault, and is faster because it notes no names. */
   static void beginWithFault(String fault) {
     runner = Thread.currentThread();
@@ -161,8 +166,25 @@ public final class Branches {
     return isDropped(value != old, write) ? old : value;
   }
 
+  static boolean isNoted() {
+    return isNoting && Thread.currentThread() == runner;
+  }
+
   public static void takes(String branch) {
-    if (isNoting && Thread.currentThread() == runner) TAKEN.add(branch);
+    takesAnew(branch);
+  }
+
+  /** Returns whether the run has not taken it before. */
+  static boolean takesAnew(String branch) {
+    return isNoted() && TAKEN.add(branch);
+  }
+
+  static void takeBack(String branch) {
+    TAKEN.remove(branch);
+  }
+
+  public static Object streams(Object stream, String site) {
+    return isNoted() ? StreamSizes.counted(stream, site) : stream;
   }
 
   /** Decides a jump in its place. The relations are numbered as the opcodes from ifeq on. */

@@ -70,7 +70,7 @@ void write_json(const EquivFindings& findings, std::ostream& out) {
               {"methods", Json::array()},
               {"added", findings.added},
               {"removed", findings.removed},
-              {"notes", findings.notes},
+              {"notes", notes_of(findings)},
               {"assumptions", to_json(findings.grounds)},
               {"tests", Json::array()},
               {"seconds", findings.seconds}};

@@ -116,14 +116,38 @@ void write_worst_methods(const EquivFindings& f, const Ink& ink, std::ostream& o
   out << "-v lists each method with its reasons.\n";
 }
 
+constexpr std::size_t kMostRowsAlike = 3;
+
+bool is_uncompared(const MethodEquivalence& m) {
+  return m.verdict == EquivVerdict::inconclusive && m.options.mode.empty() && !m.states &&
+         m.differences.empty();
+}
+
+/// Returns the names of the methods that were not compared, by each list of reasons that many of them share.
+std::map<std::vector<std::string>, std::vector<std::string>> uncompared_alike(
+    const EquivFindings& f) {
+  std::map<std::vector<std::string>, std::vector<std::string>> all;
+  for (const MethodEquivalence& m : f.methods)
+    if (is_uncompared(m)) all[m.reasons].push_back(m.entry);
+  std::erase_if(all, [](const auto& group) { return group.second.size() <= kMostRowsAlike; });
+  return all;
+}
+
 void write_methods(const EquivFindings& f, const EquivStyle& style, std::ostream& out) {
   const Ink ink(style.color);
+  auto groups = uncompared_alike(f);
+  if (style.verbose) groups.clear();
+  const auto is_grouped = [&](const MethodEquivalence& m) {
+    return is_uncompared(m) && groups.contains(m.reasons);
+  };
   std::size_t names = 0, verdicts = 0;
   for (const MethodEquivalence& m : f.methods) {
+    if (is_grouped(m)) continue;
     names = std::max(names, columns(m.entry));
     verdicts = std::max(verdicts, columns(word(m.verdict)));
   }
   for (const MethodEquivalence& m : f.methods) {
+    if (is_grouped(m)) continue;
     fmt::print(out, "{}  {}  {}\n", padded(m.entry, names),
                in_ink(ink, m.verdict, padded(word(m.verdict), verdicts)),
                ink.faint(explored_text(m)));
@@ -134,6 +158,13 @@ void write_methods(const EquivFindings& f, const EquivStyle& style, std::ostream
                      fmt::format("covered: {}", fmt::join(m.states->covered->members, ", ")), out);
     for (const std::string& reason : m.reasons) write_sentence("  - ", reason, out);
     if (m.states) write_next_steps(*m.states, "heapsum equiv without it", out);
+  }
+  for (const auto& [reasons, entries] : groups) {
+    write_sentence("",
+                   fmt::format("{} and {} other methods were not compared; -v lists them.",
+                               entries[0], entries.size() - 1),
+                   out);
+    for (const std::string& reason : reasons) write_sentence("  - ", reason, out);
   }
   if (f.methods.empty()) out << "No method that both versions have has changed.\n";
 }
@@ -156,6 +187,8 @@ void write_trust(const EquivFindings& f, Detail detail, std::ostream& out) {
 std::string report_text(const EquivFindings& f, const EquivStyle& style, Detail detail) {
   const Ink ink(style.color);
   std::ostringstream out;
+  if (!f.warning.empty()) write_sentence("", f.warning, out);
+  if (!f.warning.empty()) out << '\n';
   write_differences(f, style, detail, out);
   if (style.verbose) write_proved(f.grounds, out);
   const bool has_classes = std::ranges::any_of(
@@ -165,6 +198,7 @@ std::string report_text(const EquivFindings& f, const EquivStyle& style, Detail 
   else
     write_methods(f, style, out);
   std::vector<std::string> remarks = remarks_on(f);
+  std::erase(remarks, f.warning);
   for (const DifferenceTests& test : f.tests) remarks.push_back(test.file + ": " + test.remark);
   if (!remarks.empty()) out << '\n';
   for (const std::string& remark : remarks) write_sentence("", remark, out);
@@ -217,8 +251,14 @@ std::string explored_text(const MethodEquivalence& method) {
   return fmt::format("{}; {} of paths", fmt::join(bounds, ", "), counted(method.pairs, "pair"));
 }
 
-std::vector<std::string> remarks_on(const EquivFindings& findings) {
+std::vector<std::string> notes_of(const EquivFindings& findings) {
   std::vector<std::string> all = findings.notes;
+  if (!findings.warning.empty()) all.insert(all.begin(), findings.warning);
+  return all;
+}
+
+std::vector<std::string> remarks_on(const EquivFindings& findings) {
+  std::vector<std::string> all = notes_of(findings);
   if (!findings.added.empty())
     all.push_back(fmt::format("Added: {}", fmt::join(findings.added, ", ")));
   if (!findings.removed.empty())

@@ -12,7 +12,9 @@ namespace heapsum::report {
 std::string condition_text(const VersionDifference& difference);
 /// Returns "k 3, unwind 4; 7 pairs of paths".
 std::string explored_text(const MethodEquivalence& method);
-/// Returns the notes, and the lists of added and removed methods.
+/// Returns the warning and the notes.
+std::vector<std::string> notes_of(const EquivFindings& findings);
+/// Returns those, and the lists of added and removed methods.
 std::vector<std::string> remarks_on(const EquivFindings& findings);
 
 }  // namespace heapsum::report

@@ -5,6 +5,7 @@
 #include <set>
 #include <vector>
 
+#include <heapsum/jvm/fuzzer.hpp>
 #include <heapsum/jvm/replay.hpp>
 #include <heapsum/programs/project.hpp>
 #include <heapsum/programs/target_list.hpp>
@@ -32,6 +33,8 @@ class BriefScans {
   virtual void sample(const std::set<programs::Entry>& proved) = 0;
   /// Searches these methods for longer, and with the solver.
   virtual void search(const std::set<programs::Entry>& methods) = 0;
+  /// Runs random walks on the JVM of the seeded calls. Returns none without a sandbox, and none that fail by their environment.
+  virtual std::vector<jvm::Walk> walk(const jvm::WalkWish& wish) = 0;
   [[nodiscard]] virtual const std::vector<ReachedBug>& bugs() const = 0;
   /// Returns the machine that replays their failures, whose JVM the check shares.
   [[nodiscard]] virtual const jvm::Machine& machine() const = 0;

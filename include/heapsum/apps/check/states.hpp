@@ -6,6 +6,7 @@
 #include <heapsum/blame/labels.hpp>
 #include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/closure/closure.hpp>
+#include <heapsum/jvm/fuzzer.hpp>
 
 namespace heapsum::check {
 
@@ -25,13 +26,15 @@ class StateSearcher {
   [[nodiscard]] closure::Blame blame(const report::Cause& cause) const;
   /// For closure::Request::example.
   closure::Replayed example(const drivers::Driver& driver, const closure::Site& site);
+  /// Returns a failure that only a JVM has run, with its kind, line and cause.
+  [[nodiscard]] report::Defect defect_of(const jvm::FailedRun& run) const;
+  /// Makes the defect a failure of the invariant with this name, which begins at the site.
+  void blame_invariant(report::Defect& d, const closure::Site& site, const std::string& invariant);
 
  private:
   [[nodiscard]] report::Label label(const report::Cause& cause) const;
   closure::Replayed replayed(closure::Aim aim, const drivers::Driver& driver,
                              const closure::Reached& failure, const drivers::Callable& last);
-  void blame_invariant(report::Defect& d, const closure::Site& site,
-                       const drivers::Callable& invariant);
 
   const programs::Project& project_;
   const blame::Labeller& labeller_;

@@ -12,12 +12,13 @@
 #include <heapsum/verdict/findings.hpp>
 
 #include "java/reached.hpp"
+#include "long_walks.hpp"
 
 namespace heapsum::check {
 namespace {
 
 constexpr std::string_view kMainOfClass = "main([Ljava/lang/String;)V";
-constexpr Work kWorkOfBuiltClass = 20'000'000;
+constexpr Work kWorkOfBuiltClass = 20'000'000, kWorkOfLongWalks = 250'000;
 /// A class of a large project gets at least this, while time and work remain. Equal shares would decide none.
 constexpr std::size_t kMostSharesOfClasses = 20;
 
@@ -168,6 +169,7 @@ void BuiltInputs::check_class(const std::string& owner, std::vector<Row>& rows,
   };
   if (const auto most = settings_.how.budget.work())
     request.most_work = (*most - std::min(*most, work_)) / shares;
+  const Work most_work = request.most_work;
   if (has_entry()) request.methods = {rows[0].method};
   task::Deadline end = end_;
   if (end) end = task::Clock::now() + (*end - task::Clock::now()) / static_cast<int>(shares);
@@ -199,6 +201,7 @@ void BuiltInputs::check_class(const std::string& owner, std::vector<Row>& rows,
   const auto passes = [](const Row& row) {
     return row.table.verdict() == report::Verdict::within_bounds;
   };
+  if (std::ranges::any_of(rows, passes)) add_walks(found, rows, most_work);
   const auto has_bug = [](const Row& row) { return !row.table.confirmed().empty(); };
   if (std::ranges::none_of(rows, passes) &&
       (found.covered.members.empty() || std::ranges::any_of(rows, has_bug)))
@@ -280,6 +283,18 @@ void BuiltInputs::add_bug(report::Defect bug, verdict::Confirmed::By by, Row& to
     settings_.on_interim(so_far);
   }
   to.table.add(verdict::Confirmed{std::move(bug), by});
+}
+
+void BuiltInputs::add_walks(const closure::Evidence& found, std::vector<Row>& rows, Work most) {
+  if (settings_.scans == nullptr || !settings_.has_second_opinion) return;
+  Walked walked = walk_beyond({found, selection_, *searcher_.operator->()}, *settings_.scans,
+                              std::min(kWorkOfLongWalks, most));
+  grounds_.refusals.merge(walked.refused);
+  for (WalkedFailure& failure : walked.failures)
+    if (const auto own = std::ranges::find(rows, failure.method, &Row::method);
+        own != rows.end() || !has_entry())
+      add_bug(std::move(failure.defect), verdict::Confirmed::By::calls,
+              own == rows.end() ? rows[0] : *own);
 }
 
 /// They go beyond the bounds, and into the members that the search left out. They support no verdict.

@@ -37,6 +37,7 @@ class BuiltInputs {
   [[nodiscard]] report::Defect as_bug(report::Defect bug, const std::string& owner) const;
   bool admits(const report::Defect& by_calls, const std::string& owner);
   void add_bug(report::Defect bug, verdict::Confirmed::By by, Row& to) const;
+  void add_walks(const closure::Evidence& found, std::vector<Row>& rows, Work most);
   void add_seeded_calls();
   [[nodiscard]] std::string name_of(const programs::Entry& entry) const;
   [[nodiscard]] bool has_entry() const { return !list_.project->wanted().entry.empty(); }

@@ -2,6 +2,7 @@
 #include <functional>
 
 #include <heapsum/apps/check/states.hpp>
+#include <heapsum/blame/failed_runs.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
 namespace heapsum::check {
@@ -63,6 +64,10 @@ closure::Replayed StateSearcher::example(const drivers::Driver& driver, const cl
   return {std::move(*at), found.work};
 }
 
+report::Defect StateSearcher::defect_of(const jvm::FailedRun& run) const {
+  return blame::defect_of(run, labeller_, attempt_.is_library);
+}
+
 report::Label StateSearcher::label(const report::Cause& cause) const {
   report::Defect d{};
   d.cause = cause;
@@ -102,21 +107,19 @@ closure::Replayed StateSearcher::replayed(closure::Aim aim, const drivers::Drive
   const auto at = std::ranges::find_if(found.defects, attempt.is_wanted);
   if (at == found.defects.end()) return {{}, found.work};
   at->cause->is_of_plain_loop = failure.is_of_plain_loop;
-  if (is_invariant) blame_invariant(*at, site, last);
+  if (is_invariant) blame_invariant(*at, site, last.name.name);
   if (is_private) at->why_no_jvm = "a JVM lets no caller run a private invariant";
   return {std::move(*at), found.work};
 }
 
 void StateSearcher::blame_invariant(report::Defect& d, const closure::Site& site,
-                                    const drivers::Callable& invariant) {
+                                    const std::string& invariant) {
   const auto& [owner, line] = site.line;
   d.kind = report::OutcomeKind::invariant;
   d.exception.clear();
   d.thrown_at.reset();
-  d.where = {line, 0, invariant.name.name + "()",
-             std::string(api_.find(owner)->source_file.value_or(""))};
-  d.cause = {.stack = {{owner, invariant.name.name, line, true}},
-             .thrown = "java/lang/AssertionError"};
+  d.where = {line, 0, invariant + "()", std::string(api_.find(owner)->source_file.value_or(""))};
+  d.cause = {.stack = {{owner, invariant, line, true}}, .thrown = "java/lang/AssertionError"};
   d.scenario.outcome.exception = "java.lang.AssertionError";
 }
 

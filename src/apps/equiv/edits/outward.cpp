@@ -11,6 +11,7 @@
 #include "java/shown_by_calls.hpp"
 #include "ledger/ledger.hpp"
 #include "passes.hpp"
+#include "states/chosen.hpp"
 #include "states/searches.hpp"
 
 namespace heapsum::equiv {
@@ -30,9 +31,10 @@ class Outward {
     Pooled pooled;
     BuiltRows built;
     if (job == nullptr || !job->is_helper()) {
-      pooled = pooled_differences(versions_, sources, settings_,
+      VersionPools pools;
+      pooled = pooled_differences(versions_, sources, settings_, pools,
                                   std::bind_front(&Interim::add_pool, &interim));
-      built = compare_built(versions_, pooled, rest());
+      built = compare_built(versions_, pooled, rest(), pools);
     }
     comparisons_ = comparisons(versions_, rest(), job, std::bind_front(&Interim::add, &interim));
     mark_shown(pooled);
@@ -44,7 +46,11 @@ class Outward {
     std::vector<Row> of_classes = compare_calls();
     if (wants_second_opinion(settings_)) test_lockstep_proofs();
     std::vector<TestByCalls> tests = show_by_calls(pooled, settings_, rows_, of_classes);
-    return joined(std::move(built), std::move(of_classes), std::move(tests));
+    Rows all = joined(std::move(built), std::move(of_classes), std::move(tests));
+    add_chosen_pairs(versions_, pooled, rest(), all);
+    if (pooled.has_run) all.coverage = versions_.coverage_of_edits(pooled.reach.taken);
+    if (!pooled.reach.has_run_edit) all.obstacle = pooled.reach.obstacle;
+    return all;
   }
 
  private:
@@ -157,7 +163,8 @@ class Outward {
       row.method.add_reason(
           fmt::format("a constructor gives the private fields of {} other values, and no call "
                       "sequence (--calls) showed this difference: {}",
-                      classfile::java_name(of), headline(row.method.differences.back())));
+                      classfile::java_name(of), headline(row.method.differences.back())),
+          Gap::bound);
       row.method.differences.clear();
       row.witnesses.clear();
     } else {

@@ -13,6 +13,8 @@ struct Rows {
   std::vector<Counterexample> counterexamples{};
   std::vector<TestByCalls> tests_by_calls{};
   report::Grounds grounds{};  // of --inputs built
+  /// Sentences on what the calls on a JVM have run of the edit, and on what has kept them from it.
+  std::string coverage{}, obstacle{};
 };
 
 Rows rows_of(Versions& versions, const Sources& sources, const Settings& settings,

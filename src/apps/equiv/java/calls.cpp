@@ -53,7 +53,7 @@ bool is_wished(const drivers::Sequence& sequence, const CallsWish& wish) {
 
 Subject sequences_of(const CalledVersions& versions, const CallsWish& wish, std::size_t calls) {
   const std::string& of = wish.of;
-  Subject subject{classfile::java_name(of) + " (call sequences)"};
+  Subject subject{name_of_sequences(of)};
   subject.bound = fmt::format(
       "{} only a constructor and up to {} calls were compared (--calls)",
       wish.part == CallsWish::Part::all ? "its fields differ, so" : "for such objects,", calls);

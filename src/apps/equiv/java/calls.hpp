@@ -12,6 +12,10 @@ struct CalledVersions {
   callers::Api& api;            // of the old version
 };
 
+inline std::string name_of_sequences(const std::string& of) {
+  return classfile::java_name(of) + " (call sequences)";
+}
+
 Subject sequences_of(const CalledVersions& versions, const CallsWish& wish, std::size_t calls);
 
 }  // namespace heapsum::equiv

@@ -9,6 +9,8 @@
 #include <heapsum/cage/scratch.hpp>
 
 #include "calls.hpp"
+#include "distances.hpp"
+#include "edited_lines.hpp"
 #include "edits/lockstep.hpp"
 #include "entries.hpp"
 #include "ledger/audit.hpp"
@@ -93,9 +95,11 @@ class JavaVersions : public Versions {
       list_changed(affected_);
       for (const MemberName& method : affected_.methods) consider(method);
       add_lemmas();
+      add_interface_changes(settings);
     }
+    distances = distances_to(edits_.empty() ? merged_.changes.methods : edits_, files_);
     if (!api_) api_.emplace(files_.before->path, merged_.names, callers::Access::package);
-    const ChangedClasses all{files_, merged_, scope_, affected_, *api_};
+    const ChangedClasses all = changed_classes();
     if (!settings.has_built_inputs)
       suits_built_inputs = entries_.empty() && has_container(all, subjects);
     // Bodies that run in lockstep need no bound.
@@ -144,6 +148,20 @@ class JavaVersions : public Versions {
     return omissions_of(files_, all);
   }
 
+  std::string coverage_of_edits(const std::set<std::string>& goals) override {
+    return equiv::coverage_of_edits(edits_, files_, goals);
+  }
+
+  std::map<std::string, std::set<std::string>> edited_containers() override {
+    return equiv::edited_containers(changed_classes(), edits_, subjects);
+  }
+
+  bool choose_built(const std::vector<std::string>& chosen) override {
+    if (!add_chosen_classes(changed_classes(), chosen, *this).empty()) return false;
+    for (BuiltClasses::Compared& one : built->compared) one.where = place_of({one.name, {}, {}});
+    return true;
+  }
+
   [[nodiscard]] bool has_field(const std::string& name) const override {
     for (const std::string& of : files_.names)
       for (const Side side : {Side::before, Side::after})
@@ -154,6 +172,21 @@ class JavaVersions : public Versions {
   }
 
  private:
+  ChangedClasses changed_classes() { return {files_, merged_, scope_, affected_, api_.value()}; }
+
+  /// No search of a pair removes these reasons. Without one, another result type has the row of a removed method.
+  void add_interface_changes(const Settings& settings) {
+    for (const std::string& of : scope_.objects) {
+      std::vector<OpenDeclaration> all = new_checked_exceptions(files_, of);
+      if (settings.has_built_inputs)
+        std::ranges::move(retyped_results(files_, of), std::back_inserter(all));
+      for (OpenDeclaration& open : all) {
+        add_reason(open.name, of, std::move(open.reason));
+        subjects.back().of.clear();
+      }
+    }
+  }
+
   /// Takes the names in --entry and --assume-method.
   std::optional<Error> resolve_names() {
     merged_.wanted = given_.before;

@@ -8,9 +8,9 @@
 #include <heapsum/classfile/bytecode.hpp>
 
 #include "differing_calls.hpp"
+#include "distances.hpp"
 #include "passes.hpp"
 #include "states/careful.hpp"
-#include "version_pool.hpp"
 #include "walk_restrictions.hpp"
 #include "walked.hpp"
 
@@ -86,7 +86,7 @@ class PooledComparison {
     left_ = std::min(kWorkOfPool, settings.how.budget.work().value_or(part * kWorkOfPool) / part);
   }
 
-  /// Walks come first, and then the cheap rounds for all classes. In each pass, the classes with an edited method come first.
+  /// Walks come first, and then the cheap rounds for all classes. Each pass begins with what is nearest to the edit.
   Pooled differences(OnPooled on_progress) && {
     on_progress_ = std::move(on_progress);
     std::map<std::string, std::vector<CalledSubject>> by_class;
@@ -95,10 +95,14 @@ class PooledComparison {
         std::ranges::move(entries_for(s, n, before_.api),
                           std::back_inserter(by_class[classfile::top_level(s.method->owner)]));
     std::vector<ClassToCall> classes(by_class.begin(), by_class.end());
+    const Distances& distances = versions_.distances;
     for (ClassToCall& one : classes)
-      std::ranges::stable_sort(one.second, std::greater(), &CalledSubject::role);
-    std::ranges::stable_partition(classes, [](const ClassToCall& one) {
-      return !one.second.empty() && one.second[0].role == Subject::Role::edited;
+      std::ranges::stable_sort(one.second, {}, [&](const CalledSubject& m) {
+        const auto at = distances.find(subjects_[m.subject].method.value());
+        return at == distances.end() ? kFar : at->second;
+      });
+    std::ranges::stable_sort(classes, {}, [&](const ClassToCall& one) {
+      return distance_of_class(distances, one.first);
     });
     walk(classes);
     if (found_.has_only_walks || !pass::kPools.runs()) return std::move(found_);
@@ -191,6 +195,8 @@ class PooledComparison {
     for (const CalledSubject& m : methods)
       if (std::ranges::count(entries, m.entry) == 0) entries.push_back(m.entry);
     fill(guide, entries, pass, half);
+    if (&guide == &after_.pool)
+      found_.reach.taken.insert(guide.goals().begin(), guide.goals().end());
     examine_pool(guide, entries, methods);
   }
 
@@ -208,8 +214,8 @@ class PooledComparison {
             return would_improve(m, {});
           }))
         open.push_back(name);
-    walk_both({versions_, settings_, before_.api, before_.pool, after_.pool, hints_,
-               found_.restrictions, add, [&](std::size_t n) { found_.unbuilt.insert(n); }},
+    walk_both({versions_, settings_, before_, after_, hints_, found_.restrictions, add,
+               [&](std::size_t n) { found_.unbuilt.insert(n); }, found_.reach},
               open, std::min(is_hinted() ? kWorkOfWalks / 4 : kWorkOfWalks, left_ / 2),
               end_ ? all.within((*end_ - task::Clock::now()) / 2) : all);
   }
@@ -307,14 +313,14 @@ class PooledComparison {
 }  // namespace
 
 Pooled pooled_differences(const Versions& versions, const Sources& sources,
-                          const Settings& settings, const OnPooled& on_progress) {
+                          const Settings& settings, VersionPools& pools,
+                          const OnPooled& on_progress) {
   if (!versions.java_before || !versions.java_after || versions.subjects.empty() ||
       settings.trust != jvm::Trust::caged || !sources.other_entry.empty() ||
       !(settings.needs_calls || (settings.has_second_opinion && settings.admits_all_calls)))
     return {};
-  const auto before = VersionPool::open(*versions.java_before, versions, settings.trust);
-  const auto after = VersionPool::open(*versions.java_after, versions, settings.trust);
-  if (!before || !after) return {};
+  if (!pools.open(versions, settings.trust)) return {};
+  const auto& [before, after] = pools;
   const programs::Wanted& wanted = sources.before;
   const bool is_unrestricted = settings.ignored.empty() && settings.compared == Compared::all &&
                                wanted.assumed.empty() && wanted.unknown.empty();
@@ -334,10 +340,9 @@ Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Ve
   if (!known.has_run || (hints.strings.empty() && hints.numbers.empty()) || !versions.java_before ||
       !versions.java_after || !pass::kHints.runs())
     return known;
-  const auto before = VersionPool::open(*versions.java_before, versions, settings.trust);
-  const auto after = VersionPool::open(*versions.java_after, versions, settings.trust);
-  if (!before || !after) return known;
-  return PooledComparison(versions, *before, *after, settings, hints, std::move(known))
+  VersionPools pools;
+  if (!pools.open(versions, settings.trust)) return known;
+  return PooledComparison(versions, *pools.before, *pools.after, settings, hints, std::move(known))
       .differences([](const Pooled&) {});
 }
 

@@ -10,6 +10,7 @@
 
 #include "../versions.hpp"
 #include "differing_calls.hpp"
+#include "version_pool.hpp"
 
 namespace heapsum::equiv {
 
@@ -28,6 +29,13 @@ struct ShownByCalls {
   std::string of{};  // the class that the calls are on
 };
 
+/// How near the calls have come to the edit.
+struct EditReach {
+  calls::Goals taken{};  // by the new version
+  bool has_run_edit = false;
+  std::string obstacle{};  // a sentence on the first failure that has kept the walks from a class
+};
+
 struct Pooled {
   std::map<std::size_t, ShownByCalls> by_subject{};
   /// The differences of seeded calls and of walks count, as in ShownByCalls. Walks obey some options that those calls do not.
@@ -37,13 +45,15 @@ struct Pooled {
   jvm::WalkRestrictions restrictions{};
   std::map<std::size_t, Unread> unread{};  // by subject
   std::set<std::size_t> unbuilt{};         // subjects for which no walk could build an object
+  EditReach reach{};
 };
 
 using OnPooled = std::function<void(const Pooled&)>;
 
 /// It takes up to a third of the timeout, and passes on what it has after each new difference.
 Pooled pooled_differences(const Versions& versions, const Sources& sources,
-                          const Settings& settings, const OnPooled& on_progress);
+                          const Settings& settings, VersionPools& pools,
+                          const OnPooled& on_progress);
 /// Adds the differences of a brief search with these values. It takes up to a sixth of the timeout.
 Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Versions& versions,
                                const Settings& settings);

@@ -42,4 +42,16 @@ struct VersionPool {
   }
 };
 
+/// The passes that follow each other share these, so that no JVM starts twice.
+struct VersionPools {
+  /// Returns whether both are open.
+  bool open(const Versions& versions, jvm::Trust trust) {
+    if (!before) before = VersionPool::open(versions.java_before.value(), versions, trust);
+    if (!after) after = VersionPool::open(versions.java_after.value(), versions, trust);
+    return before && after;
+  }
+
+  std::unique_ptr<VersionPool> before{}, after{};
+};
+
 }  // namespace heapsum::equiv

@@ -3,8 +3,13 @@
 
 #include <algorithm>
 
-#include <heapsum/calls/walks.hpp>
+#include <fmt/format.h>
 
+#include <heapsum/callers/structures.hpp>
+#include <heapsum/calls/walks.hpp>
+#include <heapsum/programs/selection.hpp>
+
+#include "distances.hpp"
 #include "states/careful.hpp"
 
 namespace heapsum::equiv {
@@ -13,6 +18,45 @@ namespace {
 using Aim = jvm::WalkWish::Aim;
 
 constexpr task::Work kLeastOfWalks = 10'000, kWorkOfConfirming = 30'000;
+
+std::string obstacle_text(const jvm::FailedRun& run, const std::string& of_class) {
+  const auto is_own = [](const auto& frame) { return !classfile::is_of_the_runtime(frame.owner); };
+  auto at = std::ranges::find(run.stack, "<clinit>", &jvm::FailedRun::Frame::method);
+  if (at == run.stack.end()) at = std::ranges::find_if(run.stack, is_own);
+  std::string where = "a call";
+  if (at != run.stack.end()) {
+    const std::string of = classfile::java_name(at->owner);
+    where = fmt::format("{}, at line {},",
+                        at->method == "<clinit>" ? "the initializer of " + of
+                        : at->method == "<init>" ? "a constructor of " + of
+                                                 : of + "." + at->method,
+                        at->line);
+  }
+  return fmt::format(
+      "The random walks of {} did not reach the edit, because {} throws {}{}. If the code needs a "
+      "resource or a library, add it with --class-path.",
+      classfile::java_name(of_class), where, run.exception,
+      run.message.empty() ? "" : ": " + run.message);
+}
+
+/// A public nested class with an edit gets walks of its own, before those that may return its objects.
+std::vector<std::string> classes_to_walk(const WalkedVersions& both, const std::string& top_level) {
+  callers::Api& api = both.before.api;
+  std::vector<std::string> all;
+  for (const classfile::ClassFile* c : api.nest(top_level)) {
+    const std::string name(c->name);
+    const auto is_static = [&](const classfile::InnerClass& nested) {
+      return nested.inner == name && nested.flags.is_static();
+    };
+    if (std::ranges::any_of(c->inner_classes, is_static) && callers::is_public(*c) &&
+        distance_of_class(both.versions.distances, name) == 0 &&
+        !callers::nodes_of(api, top_level).contains(name) &&
+        std::ranges::count(calls::walked_classes(api, name), name) > 0)
+      all.push_back(name);
+  }
+  std::ranges::move(calls::walked_classes(api, top_level), std::back_inserter(all));
+  return all;
+}
 
 class WalkedComparison {
  public:
@@ -24,23 +68,18 @@ class WalkedComparison {
   }
 
   task::Work walk(const std::string& of_class, task::Work most) {
-    const bool counts_only_bugs = both_.settings.needs_calls;
-    jvm::WalkWish wish = calls::walks_of(
-        both_.api, of_class, counts_only_bugs ? Aim::other_results : Aim::differences, most);
+    jvm::WalkWish wish = aimed_walks(both_.versions, both_.settings, api_, of_class);
+    wish.work = most;
     for (const auto& [name, n] : by_name_) wish.names.insert(name);
-    wish.other_class_path = both_.versions.java_after->class_path;
-    wish.has_null = !counts_only_bugs && !both_.settings.has_built_inputs;
     wish.strings = both_.hints.strings;
     wish.numbers = both_.hints.numbers;
     wish.restrictions = both_.restrictions;
-    if (both_.settings.has_built_inputs)
-      wish.iterators =
-          callers::iterator_table(both_.api, wish.members, callers::Iteration::careful);
     for (; wish.work > 0 && settled_.size() < by_name_.size() && !patience_.is_expired();
          wish.aim = Aim::as_before) {
-      const jvm::Fuzzed found = both_.before.walk(wish, patience_);
+      const jvm::Fuzzed found = both_.before.pool.walk(wish, patience_);
       wish.work -= std::min(wish.work, found.work + kWorkOfConfirming * found.walks.size());
       for (const jvm::Walk& one : found.walks) examine(one, of_class);
+      note_reach(found, of_class);
       if (!found.is_built && found.end == jvm::Fuzzed::End::done) note_unbuilt(of_class);
       if (found.walks.empty() || found.end != jvm::Fuzzed::End::done) break;
     }
@@ -48,10 +87,19 @@ class WalkedComparison {
   }
 
  private:
+  void note_reach(const jvm::Fuzzed& found, const std::string& of_class) const {
+    EditReach& reach = both_.reach;
+    for (const jvm::TestRun& run : found.tests)
+      reach.taken.insert(run.goals.begin(), run.goals.end());
+    if ((!found.is_called || !found.is_built) && !found.failures.empty() && reach.obstacle.empty())
+      reach.obstacle = obstacle_text(found.failures[0], of_class);
+    reach.has_run_edit |= found.is_called && (found.is_built || found.failures.empty());
+  }
+
   void note_unbuilt(const std::string& of_class) const {
     for (const auto& [name, n] : by_name_) {
       const classfile::MemberName& m = subjects_[n].method.value();
-      const auto place = both_.api.hierarchy().method(m.owner, m.name, m.descriptor);
+      const auto place = api_.hierarchy().method(m.owner, m.name, m.descriptor);
       if (m.owner == of_class && place && !place->method->flags.is_static()) both_.on_unbuilt(n);
     }
   }
@@ -71,26 +119,18 @@ class WalkedComparison {
     if (suspects.empty() || settled_.contains(suspects[0])) return;
     calls::Sequence sequence = calls::sequence_of(walk);
     sequence.entry.owner = of_class;
-    if (!counts_as_built({sequence, sequence.calls}, both_.versions, both_.settings, both_.api))
-      return;
-    const auto was = both_.before.varied_run(sequence, patience_);
-    const auto now = was ? both_.after.varied_run(sequence, patience_) : std::nullopt;
-    const auto difference = now ? last_difference(sequence, *was, *now) : std::nullopt;
-    if (!difference) return;
-    ShownByCalls shown{*difference};
-    // The test of a call without an end would hang.
-    if (difference->before.outcome != kDoesNotEnd && difference->after.outcome != kDoesNotEnd)
-      shown.test = {of_class,
-                    calls::asserting(sequence, *was, both_.api, calls::Thrown::is_expected)};
-    shown.of = of_class;
-    shown.is_own = suspects.size() == 1;
-    shown.other_suspects.assign(suspects.begin() + 1, suspects.end());
-    if (!difference->is_likely_fix) settled_.insert(suspects[0]);
-    both_.on_difference(suspects[0], std::move(shown));
+    if (!counts_as_built({sequence, sequence.calls}, both_.versions, both_.settings, api_)) return;
+    auto shown = confirmed_walk(sequence, both_.before, both_.after, patience_);
+    if (!shown) return;
+    shown->is_own = suspects.size() == 1;
+    shown->other_suspects.assign(suspects.begin() + 1, suspects.end());
+    if (!shown->difference.is_likely_fix) settled_.insert(suspects[0]);
+    both_.on_difference(suspects[0], *std::move(shown));
   }
 
   const WalkedVersions& both_;
   const std::vector<Subject>& subjects_ = both_.versions.subjects;
+  callers::Api& api_ = both_.before.api;
   const cage::Patience& patience_;
   std::map<std::string, std::size_t> by_name_{};
   std::set<std::size_t> settled_{};
@@ -98,11 +138,41 @@ class WalkedComparison {
 
 }  // namespace
 
+jvm::WalkWish aimed_walks(const Versions& versions, const Settings& settings, callers::Api& api,
+                          const std::string& of_class) {
+  jvm::WalkWish wish = calls::walks_of(
+      api, of_class, settings.needs_calls ? Aim::other_results : Aim::differences, 0);
+  wish.other_class_path = versions.java_after.value().class_path;
+  wish.has_null = !settings.needs_calls && !settings.has_built_inputs;
+  wish.distances = distances_of_members(versions.distances, wish.members, api);
+  for (const auto& [method, distance] : versions.distances)
+    if (distance == 0) wish.watched.insert(method.owner);
+  if (!settings.has_built_inputs) return wish;
+  programs::Wanted wanted{};
+  wanted.exclude = settings.excluded;
+  const programs::Selection selection(wanted);
+  calls::make_careful(wish, api, std::bind_front(&programs::Selection::excludes, &selection));
+  return wish;
+}
+
+std::optional<ShownByCalls> confirmed_walk(const calls::Sequence& walk, VersionPool& before,
+                                           VersionPool& after, const cage::Patience& patience) {
+  const auto was = before.pool.varied_run(walk, patience);
+  const auto now = was ? after.pool.varied_run(walk, patience) : std::nullopt;
+  const auto difference = now ? last_difference(walk, *was, *now) : std::nullopt;
+  if (!difference) return {};
+  ShownByCalls shown{.difference = *difference, .of = walk.entry.owner};
+  // The test of a call without an end would hang.
+  if (difference->before.outcome != kDoesNotEnd && difference->after.outcome != kDoesNotEnd)
+    shown.test = {shown.of, calls::asserting(walk, *was, before.api, calls::Thrown::is_expected)};
+  return shown;
+}
+
 void walk_both(const WalkedVersions& both, const std::vector<std::string>& classes, task::Work most,
                const cage::Patience& patience) {
   std::vector<std::string> walked;
   for (const std::string& top_level : classes)
-    for (const std::string& name : calls::walked_classes(both.api, top_level))
+    for (const std::string& name : classes_to_walk(both, top_level))
       if (std::ranges::count(walked, name) == 0 &&
           (!both.versions.built || both.versions.built->has(name)))
         walked.push_back(name);
@@ -110,7 +180,7 @@ void walk_both(const WalkedVersions& both, const std::vector<std::string>& class
   task::Work left = most;
   for (std::size_t n = 0; n < walked.size() && left >= kLeastOfWalks && !patience.is_expired();
        ++n) {
-    both.before.turn_to(walked[n]);
+    both.before.pool.turn_to(walked[n]);
     left -= comparison.walk(
         walked[n], std::max(kLeastOfWalks, left / std::min<std::size_t>(walked.size() - n, n + 2)));
   }

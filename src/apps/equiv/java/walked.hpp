@@ -9,15 +9,22 @@ namespace heapsum::equiv {
 struct WalkedVersions {
   const Versions& versions;
   const Settings& settings;
-  callers::Api& api;  // of the old version
-  calls::Pool &before, &after;
+  VersionPool &before, &after;
   const calls::Hints& hints;
   const jvm::WalkRestrictions& restrictions;
   /// Gets each difference as soon as it is confirmed, with the likeliest subject.
   std::function<void(std::size_t, ShownByCalls)> on_difference;
   /// Gets each subject that needs an object of a class which no walk could build.
   std::function<void(std::size_t)> on_unbuilt;
+  EditReach& reach;
 };
+
+/// Returns a wish for the differences that count, which is aimed at the edit.
+jvm::WalkWish aimed_walks(const Versions& versions, const Settings& settings, callers::Api& api,
+                          const std::string& of_class);
+/// Returns the difference in the last call of a walk, if it repeats in varied surroundings.
+std::optional<ShownByCalls> confirmed_walk(const calls::Sequence& walk, VersionPool& before,
+                                           VersionPool& after, const cage::Patience& patience);
 
 /// Walks these top-level classes, of which the first get the most work.
 void walk_both(const WalkedVersions& both, const std::vector<std::string>& classes, task::Work most,

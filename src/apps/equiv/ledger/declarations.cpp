@@ -77,7 +77,62 @@ std::string_view method_reason(AccessFlags was, AccessFlags now, const classfile
   return unknown_flags(was, now, kOfMethod);
 }
 
+/// No code is compiled against both a model and the class that it is compared with.
+std::vector<MemberName> exported_methods(const ClassFiles& files, const std::string& of) {
+  const classfile::ClassFile* was = files.before->file(of);
+  const bool is_model = std::ranges::any_of(
+      files.renamed, [&](const auto& names) { return names.second == classfile::top_level(of); });
+  std::vector<MemberName> all;
+  if (was == nullptr || files.after->file(of) == nullptr || is_model) return all;
+  for (const classfile::Method& m : was->methods)
+    if (is_exported(m.flags) && is_exposed(files, member_of(*was, m)))
+      all.push_back(member_of(*was, m));
+  return all;
+}
+
+std::string_view parameters_in(std::string_view descriptor) {
+  return descriptor.substr(0, descriptor.find(')'));
+}
+
 }  // namespace
+
+std::vector<OpenDeclaration> retyped_results(const ClassFiles& files, const std::string& of) {
+  std::vector<OpenDeclaration> all;
+  for (const MemberName& was : exported_methods(files, of)) {
+    const auto has_other_result = [&](const classfile::Klass* k) {
+      return k->file != nullptr && std::ranges::any_of(k->file->methods, [&](const auto& m) {
+               return m.name == was.name &&
+                      parameters_in(m.descriptor) == parameters_in(was.descriptor);
+             });
+    };
+    if (!files.after->hierarchy.method(of, was.name, was.descriptor) &&
+        std::ranges::any_of(files.after->hierarchy.above_of(of), has_other_result))
+      all.push_back({shown_method(files, was),
+                     "its result type changed, so its compiled callers outside the version fail"});
+  }
+  return all;
+}
+
+std::vector<OpenDeclaration> new_checked_exceptions(const ClassFiles& files,
+                                                    const std::string& of) {
+  std::vector<OpenDeclaration> all;
+  for (const MemberName& method : exported_methods(files, of)) {
+    const auto now = files.after->hierarchy.method(of, method.name, method.descriptor);
+    if (!now) continue;
+    std::vector<std::string_view> known = files.before->declared(method)->exceptions;
+    known.insert(known.end(), {"java/lang/RuntimeException", "java/lang/Error"});
+    for (const std::string_view thrown : now->method->exceptions)
+      if (std::ranges::none_of(known, [&](std::string_view above) {
+            return thrown == above ||
+                   files.after->hierarchy.is_below(std::string(thrown), std::string(above));
+          }))
+        all.push_back({shown_method(files, method),
+                       fmt::format("it now declares the checked exception {}, so its callers "
+                                   "outside the version may not compile",
+                                   classfile::java_name(thrown))});
+  }
+  return all;
+}
 
 bool is_exposed(const ClassFiles& files, const MemberName& member) {
   const auto is_public = [&](const std::string& name) {

@@ -22,4 +22,9 @@ bool is_exposed(const ClassFiles& files, const MemberName& member);
 /// A flag that differs is open unless it is known to be harmless, or merging the classes accounts for it.
 std::vector<OpenDeclaration> open_declarations(const ClassFiles& files, const std::string& of);
 
+/// Returns the exported methods that compiled callers cannot link to, since only their result type has changed.
+std::vector<OpenDeclaration> retyped_results(const ClassFiles& files, const std::string& of);
+/// Returns the exported methods whose callers have to catch a further exception.
+std::vector<OpenDeclaration> new_checked_exceptions(const ClassFiles& files, const std::string& of);
+
 }  // namespace heapsum::equiv

@@ -8,6 +8,9 @@
 #include <heapsum/closure/twins.hpp>
 #include <heapsum/programs/selection.hpp>
 
+#include "java/calls.hpp"
+#include "serialization.hpp"
+
 namespace heapsum::equiv {
 namespace {
 
@@ -194,21 +197,9 @@ class ClassChoice {
   BuiltClasses built_{};
 };
 
-}  // namespace
-
-bool has_container(const ChangedClasses& all, const std::vector<Subject>& subjects) {
-  std::set<std::string> classes;
-  for (const Subject& subject : subjects)
-    if (subject.method ? needs_state(all, *subject.method) : has_state(all, subject.of))
-      classes.insert(classfile::top_level(subject.method ? subject.method->owner : subject.of));
-  return std::ranges::any_of(classes, [&](const std::string& name) {
-    return all.files.before->file(name) != nullptr && callers::only_stores_elements(all.api, name);
-  });
-}
-
-std::string add_built_classes(const ChangedClasses& all, const std::vector<std::string>& excluded,
-                              Versions& versions) {
-  BuiltClasses& built = versions.built.emplace(ClassChoice(all, excluded, versions).classes());
+/// Writes the classes of the new version under the names of their twins. Returns what is wrong, or nothing.
+std::string add_twins(const ChangedClasses& all, BuiltClasses& built) {
+  built.notes = uncompared_edits(all.files, all.merged.changes, all.scope.objects);
   std::map<std::string, std::string> twins;
   for (const std::string& name : all.files.names)
     if (all.files.after->file(name) != nullptr) twins[name] = closure::twin_name(name);
@@ -225,6 +216,59 @@ std::string add_built_classes(const ChangedClasses& all, const std::vector<std::
                {of, std::string(m.name), closure::without_twins(std::string(m.descriptor))});
   };
   return {};
+}
+
+}  // namespace
+
+bool has_container(const ChangedClasses& all, const std::vector<Subject>& subjects) {
+  std::set<std::string> classes;
+  for (const Subject& subject : subjects)
+    if (subject.method ? needs_state(all, *subject.method) : has_state(all, subject.of))
+      classes.insert(classfile::top_level(subject.method ? subject.method->owner : subject.of));
+  return std::ranges::any_of(classes, [&](const std::string& name) {
+    return all.files.before->file(name) != nullptr && callers::only_stores_elements(all.api, name);
+  });
+}
+
+std::string add_built_classes(const ChangedClasses& all, const std::vector<std::string>& excluded,
+                              Versions& versions) {
+  return add_twins(all, versions.built.emplace(ClassChoice(all, excluded, versions).classes()));
+}
+
+std::map<std::string, std::set<std::string>> edited_containers(
+    const ChangedClasses& all, const std::set<MemberName>& edits,
+    const std::vector<Subject>& subjects) {
+  const auto structure_of = [&](const std::string& name) {
+    return all.files.before->file(name) == nullptr ? ""
+                                                   : callers::built_structure_of(all.api, name);
+  };
+  std::map<std::string, std::set<std::string>> rows;
+  for (const MemberName& edit : edits)
+    if (const std::string of = structure_of(edit.owner);
+        has_state(all, of) && all.files.after->file(of) != nullptr &&
+        callers::only_stores_elements(all.api, classfile::top_level(of)))
+      rows[of] = {name_of_sequences(of)};
+  for (const Subject& subject : subjects) {
+    const std::string of = subject.method ? structure_of(subject.method->owner) : "";
+    const auto is_inside = [&](const std::string& name) { return structure_of(name) == of; };
+    // The search of a pair builds no object of a class that inherits the method.
+    if (rows.contains(of) && subject.reasons.empty() && needs_state(all, *subject.method) &&
+        std::ranges::all_of(subject.receivers, is_inside))
+      rows[of].insert(subject.name);
+  }
+  return rows;
+}
+
+std::string add_chosen_classes(const ChangedClasses& all, const std::vector<std::string>& chosen,
+                               Versions& versions) {
+  BuiltClasses& built = versions.built.emplace();
+  built.are_chosen = true;
+  for (const std::string& name : chosen) built.compared.push_back({name});
+  for (const auto& [method, name] : all.merged.changed)
+    if (versions.changed.contains(name) && all.files.before->file(method.owner) != nullptr &&
+        built.has(callers::built_structure_of(all.api, method.owner)))
+      built.edits.emplace(name, method);
+  return add_twins(all, built);
 }
 
 }  // namespace heapsum::equiv

@@ -25,4 +25,13 @@ bool has_container(const ChangedClasses& all, const std::vector<Subject>& subjec
 std::string add_built_classes(const ChangedClasses& all, const std::vector<std::string>& excluded,
                               Versions& versions);
 
+/// As Versions::edited_containers.
+std::map<std::string, std::set<std::string>> edited_containers(
+    const ChangedClasses& all, const std::set<MemberName>& edits,
+    const std::vector<Subject>& subjects);
+
+/// Sets Versions::built for these classes, and marks no subject. Returns what is wrong, or nothing.
+std::string add_chosen_classes(const ChangedClasses& all, const std::vector<std::string>& chosen,
+                               Versions& versions);
+
 }  // namespace heapsum::equiv

@@ -10,7 +10,7 @@
 #include <heapsum/lower/store.hpp>
 #include <heapsum/programs/selection.hpp>
 
-#include "java/version_pool.hpp"
+#include "careless.hpp"
 
 namespace heapsum::equiv {
 namespace {
@@ -19,14 +19,18 @@ using report::EquivVerdict;
 using Caller = closure::OtherVersion::Caller;
 
 constexpr task::Work kWorkOfPair = 20'000'000;
+/// The user has not asked for the search, so it stays brief.
+constexpr task::Work kWorkOfChosenPair = 3'000'000;
 /// A class of a large project gets at least this, while time and work remain. Equal shares would decide none.
 constexpr std::size_t kMostSharesOfPairs = 20;
 
 class PairSearches {
  public:
-  PairSearches(Versions& versions, const Settings& settings, classfile::ClassPath both)
+  PairSearches(Versions& versions, const Settings& settings, classfile::ClassPath both,
+               VersionPools& pools)
       : versions_(versions),
         settings_(settings),
+        pools_(pools),
         classes_(std::make_shared<classfile::ClassPath>(std::move(both))),
         api_(*classes_, {}, callers::Access::package) {
     place_.store = std::make_shared<lower::Store>(classes_);
@@ -36,8 +40,10 @@ class PairSearches {
   BuiltRows rows(const Pooled& pooled) && {
     const BuiltClasses& built = versions_.built.value();
     all_.grounds.unchecked = built.left_out;
+    all_.notes = built.notes;
     // The static methods get a share too.
-    const bool has_others = !std::ranges::all_of(versions_.subjects, &Subject::is_by_states);
+    const bool has_others =
+        !built.are_chosen && !std::ranges::all_of(versions_.subjects, &Subject::is_by_states);
     std::size_t left = built.compared.size() + (has_others ? 1 : 0);
     bool are_all_closed = true;
     for (const BuiltClasses::Compared& one : built.compared) {
@@ -45,7 +51,7 @@ class PairSearches {
       const bool is_shown = std::ranges::any_of(pooled.by_subject, [&](const auto& calls) {
         return calls.second.is_counted && calls.second.of == one.name;
       });
-      if (!is_shown) all_.rows.push_back(row_of(one, shares));
+      if (!is_shown) all_.rows.push_back(row_of(one, shares, pooled));
       are_all_closed &=
           !is_shown && all_.rows.back().method.verdict() == EquivVerdict::within_bounds;
     }
@@ -84,6 +90,8 @@ class PairSearches {
                    }}}};
     if (const auto most = settings_.how.budget.work())
       request.most_work = (*most - std::min(*most, work_)) / shares;
+    if (versions_.built->are_chosen)
+      request.most_work = std::min(request.most_work, kWorkOfChosenPair);
     if (request.most_work == 0 || request.budget.is_over())
       return {.owner = owner,
               .obstacles = {
@@ -92,10 +100,14 @@ class PairSearches {
     return closure::close(api_, drivers::Drivers(api_, place_, {}, folder.path()), request);
   }
 
-  Row row_of(const BuiltClasses::Compared& one, std::size_t shares) {
+  Row row_of(const BuiltClasses::Compared& one, std::size_t shares, const Pooled& pooled) {
     Row row{{.entry = classfile::java_name(one.name), .where = one.where}};
     const std::size_t notes = all_.notes.size();
+    liberties_.clear();
     closure::Evidence found = search(one.name, shares, row);
+    if (row.method.differences.empty() && found.doubts(nullptr).empty() && pooled.has_run)
+      add_careless_walks(one.name, row);
+    all_.hold_without_facts &= pooled.has_run && liberties_.empty();
     if (row.method.verdict() == EquivVerdict::different) all_.notes.resize(notes);
     work_ += found.work;
     entered_.merge(found.entered);
@@ -114,32 +126,48 @@ class PairSearches {
       grounds.unchecked.insert({member, "--exclude names it"});
     for (const std::string& member : found.uncompared)
       grounds.unchecked.insert({member, "only the new version has it"});
+    all_.has_helpers |= !found.helpers.empty();
     for (const std::string& helper : found.helpers)
       grounds.unchecked.insert({helper, "it runs only within public calls"});
     return row;
   }
 
+  void add_careless_walks(const std::string& owner, Row& row) {
+    const CarelessWalks walks = walk_carelessly({versions_, settings_, owner, liberties_}, pools_,
+                                                settings_.how.budget.until(end_));
+    all_.hold_without_facts &= walks.have_run;
+    for (const auto& [liberty, shown] : walks.differences) add_difference(liberty, shown, row);
+  }
+
+  /// Only the difference of a careful caller counts. The others are notes.
+  void add_difference(jvm::Liberty liberty, const ShownByCalls& shown, Row& row) {
+    liberties_.insert(liberty);
+    if (liberty != jvm::Liberty::none)
+      return all_.notes.push_back(note_on(liberty, shown.difference));
+    row.method.differences = {shown.difference};
+    if (!shown.test.of.empty()) all_.tests.push_back(shown.test);
+  }
+
   /// Returns nothing unless the difference repeats, also with another clock and other identity hash codes.
   std::optional<ShownByCalls> on_both_jvms(const std::string& owner,
                                            const std::vector<drivers::TracedCall>& calls) {
-    if (!before_)
-      before_ = VersionPool::open(versions_.java_before.value(), versions_, settings_.trust);
-    if (!after_)
-      after_ = VersionPool::open(versions_.java_after.value(), versions_, settings_.trust);
-    if (!before_ || !after_) return {};
-    before_->pool.turn_to(classfile::top_level(owner));
-    after_->pool.turn_to(classfile::top_level(owner));
-    TwoPools both(before_->pool, after_->pool, settings_.how.budget.until(end_));
+    if (!pools_.open(versions_, settings_.trust)) return {};
+    pools_.before->pool.turn_to(classfile::top_level(owner));
+    pools_.after->pool.turn_to(classfile::top_level(owner));
+    TwoPools both(pools_.before->pool, pools_.after->pool, settings_.how.budget.until(end_));
     const classfile::MemberName& last = calls.back().callee.name;
     const auto driver =
-        drivers::trace_test(before_->api, owner, calls, drivers::ElementClass::integer);
+        drivers::trace_test(pools_.before->api, owner, calls, drivers::ElementClass::integer);
     if (!driver) return {};
     const calls::Sequence sequence =
         calls::sequence_of({last.owner, last.name + last.descriptor}, {}, *driver);
     const auto found = both.suspects({sequence}).empty() ? std::nullopt : both.stable(sequence);
-    if (!found) return {};
+    // Without the option, --fail-on bug decides, for which another exception in place of the old one does not count.
+    if (!found || (versions_.built->are_chosen && !found->before.exception.empty() &&
+                   !found->after.exception.empty()))
+      return {};
     return ShownByCalls{found->difference,
-                        {owner, calls::asserting(sequence, found->before, before_->api,
+                        {owner, calls::asserting(sequence, found->before, pools_.before->api,
                                                  calls::Thrown::is_expected)}};
   }
 
@@ -153,28 +181,21 @@ class PairSearches {
     if (settings_.trust == jvm::Trust::off) return false;
     const auto shown = on_both_jvms(owner, calls);
     if (!shown) return false;
-    if (caller == Caller::passes_null) {
-      const report::VersionDifference& d = shown->difference;
-      all_.notes.push_back(
-          fmt::format("The versions differ for a caller who passes null: {}. The old one {}, and "
-                      "the new one {}.",
-                      d.call, d.before.outcome, d.after.outcome));
-      return true;
-    }
-    row.method.differences = {shown->difference};
-    all_.tests.push_back(shown->test);
+    add_difference(caller == Caller::passes_null ? jvm::Liberty::null : jvm::Liberty::none, *shown,
+                   row);
     return true;
   }
 
   Versions& versions_;
   const Settings& settings_;
+  VersionPools& pools_;
   const task::Deadline end_ =
       task::deadline_of(settings_.how.budget.timeout_seconds, task::Clock::now() - settings_.spent);
   std::shared_ptr<classfile::ClassPath> classes_;
   callers::Api api_;
   programs::JavaPlace place_ = versions_.built->both;
   programs::Wanted wanted_{};
-  std::unique_ptr<VersionPool> before_{}, after_{};  // they start with the first difference
+  std::set<jvm::Liberty> liberties_{};  // with which the present pair differs
   std::set<std::string> entered_{};
   task::Work work_ = 0;
   BuiltRows all_{};
@@ -182,12 +203,13 @@ class PairSearches {
 
 }  // namespace
 
-BuiltRows compare_built(Versions& versions, const Pooled& pooled, const Settings& settings) {
+BuiltRows compare_built(Versions& versions, const Pooled& pooled, const Settings& settings,
+                        VersionPools& pools) {
   if (!versions.built) return {};
   const programs::JavaPlace& place = versions.built->both;
   auto both = classfile::ClassPath::open(place.class_path, place.home);
   if (!both) return {{Row{.error = Error{render(both.error())}}}};
-  return PairSearches(versions, settings, std::move(both).value()).rows(pooled);
+  return PairSearches(versions, settings, std::move(both).value(), pools).rows(pooled);
 }
 
 }  // namespace heapsum::equiv

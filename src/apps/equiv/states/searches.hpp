@@ -12,9 +12,13 @@ struct BuiltRows {
   std::vector<TestByCalls> tests{};
   report::Grounds grounds{};
   std::vector<std::string> notes{};
+  /// Each pair that has closed was also walked without its facts, and no caller was seen to tell its versions apart.
+  bool hold_without_facts = true;
+  bool has_helpers = false;  // some methods that are not private ran only within public calls
 };
 
 /// Skips the classes in which calls have shown a difference. Takes the edits that have run out of Versions::changed.
-BuiltRows compare_built(Versions& versions, const Pooled& pooled, const Settings& settings);
+BuiltRows compare_built(Versions& versions, const Pooled& pooled, const Settings& settings,
+                        VersionPools& pools);
 
 }  // namespace heapsum::equiv

@@ -4,7 +4,7 @@ import jdk.internal.org.objectweb.asm.*;
 final class Branching extends MethodVisitor {
   private final String method;
   private final java.util.List<Label> handlers = new java.util.ArrayList<>();
-  private int sites, writes, calls, entered = -1;
+  private int sites, writes, calls, streams, entered = -1;
 
   private Branching(MethodVisitor next, String method) {
     super(Opcodes.ASM8, next);
@@ -44,6 +44,10 @@ final class Branching extends MethodVisitor {
   public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
     if (Branches.maySet(owner, name, descriptor)) call("calls", "", method + "#wc" + calls++);
     super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+    if (!StreamSizes.isCounted(owner, name, descriptor)) return;
+    super.visitLdcInsn(method + "#s" + streams++);
+    super.visitMethodInsn(Opcodes.INVOKESTATIC, "Branches", "streams", "(Ljava/lang/Object;Ljava/lang/String;)Ljava/lang/Object;", false);
+    super.visitTypeInsn(Opcodes.CHECKCAST, Type.getReturnType(descriptor).getInternalName());
   }
 
   @Override

@@ -22,7 +22,7 @@ final class Branching {
     java.util.List<Label> handlers = code.exceptionHandlers().stream()
         .filter(one -> Branches.isNamedHandler(one.catchType().map(type -> type.asInternalName()).orElse(null)))
         .map(ExceptionCatch::handler).distinct().toList();
-    int sites = 0, writes = 0, calls = 0;
+    int sites = 0, writes = 0, calls = 0, streams = 0;
     for (CodeElement part : code) {
       java.util.List<SwitchCase> cases =
           part instanceof TableSwitchInstruction t ? t.cases() : part instanceof LookupSwitchInstruction l ? l.cases() : null;
@@ -34,6 +34,10 @@ final class Branching {
         call(to, "calls", "", method + "#wc" + calls++);
       if (part instanceof BranchInstruction b && b.opcode() != Opcode.GOTO && b.opcode() != Opcode.GOTO_W) jump(to, b, method + "#" + sites++);
       else to.with(part);
+      if (part instanceof InvokeInstruction c && StreamSizes.isCounted(c.owner().asInternalName(), c.name().stringValue(), c.type().stringValue()))
+        to.ldc(method + "#s" + streams++)
+            .invokestatic(ClassDesc.of("Branches"), "streams", MethodTypeDesc.ofDescriptor("(Ljava/lang/Object;Ljava/lang/String;)Ljava/lang/Object;"))
+            .checkcast(c.typeSymbol().returnType());
       if (part instanceof LabelTarget at && handlers.contains(at.label())) call(to, "takes", "", method + "#h" + handlers.indexOf(at.label()));
     }
     code.findAttribute(Attributes.stackMapTable()).ifPresent(frames -> to.with(StackMapTableAttribute.of(frames.entries())));

@@ -61,6 +61,11 @@ record Contents(List<Object> elements, int size, boolean isOrdered) {
     return collection.spliterator().hasCharacteristics(Spliterator.ORDERED);
   }
 
+  /** The order of the JDK's hash tables and heaps is not part of a program's behaviour. */
+  static boolean isOrderedIterator(Object iterator) {
+    return !iterator.getClass().getName().matches("java\\.util\\.(?!Linked).*(Hash|Priority|SetN|MapN|Set12).*");
+  }
+
   /** The string of the object has all of its state, and comes from the JDK. */
   static boolean isPlain(Object o) {
     if (o == null) return true;

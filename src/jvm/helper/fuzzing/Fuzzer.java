@@ -43,7 +43,7 @@ final class Fuzzer implements Runnable {
   private String[] request;
   private final List<Map<Integer, Value>> batch = new ArrayList<>();
   private int spare, samples;
-  private boolean hasAlternatives;
+  private boolean hasAlternatives, isCareless;
   private final Walks.Wish wish = new Walks.Wish();
   private volatile Job job;
   private volatile String refusal;
@@ -139,6 +139,12 @@ final class Fuzzer implements Runnable {
         case "results" -> wish.restrictions.comparesOnlyResults = true;
         case "iterator" -> wish.iterators.addMember(decoded(1), Integer.parseInt(request[2]), Boolean.parseBoolean(request[3]));
         case "transitions" -> wish.iterators.addRow(List.of(request).subList(1, request.length));
+        case "replacing" -> wish.iterators.replacing.add(decoded(1));
+        case "excluded" -> wish.excluded.add(decoded(1));
+        case "invariant" -> wish.invariants.add(decoded(1));
+        case "distance" -> wish.distances.put(decoded(1), Integer.valueOf(request[2]));
+        case "careful" -> wish.isCareful = true;
+        case "careless" -> isCareless = true;
         case "null" -> wish.mayPassNull = true;
         case "parts" -> {
           wish.before.addAll(path.subList(0, Integer.parseInt(request[1])));
@@ -231,7 +237,9 @@ final class Fuzzer implements Runnable {
     wish.constants.addAll(hints);
     wish.constants.addAll(strings);
     job = walks = switch (request[2]) {
-      case "differences", "other-results" -> new DifferingWalks(wish, request[2].equals("differences"));
+      case "differences", "other-results" ->
+          isCareless ? new CarelessWalks(wish, request[2].equals("differences")) : new DifferingWalks(wish, request[2].equals("differences"));
+      case "checks" -> new CheckingWalks(wish);
       case "tests" -> new TestingWalks(wish);
       case "failures", "law" -> new FailingWalks(wish, request[2].equals("law"));
       default -> walks;

@@ -192,10 +192,9 @@ final class Graph {
     visit(holder.then(".getValue()", Object.class), entry.getValue());
   }
 
-  /** The order of the JDK's hash tables and heaps is not part of a program's behaviour. */
   private void iterate(Path holder, Iterable<?> all) {
     Iterator<?> iterator = all.iterator();
-    if (iterator.getClass().getName().matches("java\\.util\\.(?!Linked).*(Hash|Priority|SetN|MapN|Set12).*")) return;
+    if (!Contents.isOrderedIterator(iterator)) return;
     Path variable = held(holder.call("iterator", Iterator.class, ""), Iterator.class);
     for (int n = 0; n < MOST_ITERATED && !stopsAt(all); n++) {
       Path call = variable.call("hasNext", boolean.class, "");

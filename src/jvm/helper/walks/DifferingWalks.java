@@ -5,11 +5,13 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.MissingResourceException;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Runs each walk on two versions. A request ends with the first new difference. The names are the methods that may be to blame. */
-final class DifferingWalks extends Walks {
-  private static final int MOST_ALIKE = 2, SMALL_NUMBER = 16;
+class DifferingWalks extends Walks {
+  private static final int MOST_ALIKE = 2, SMALL_NUMBER = 16, WALKS_OF_CAREFUL_LONG = 3;
 
   private final Version other;
   private final boolean countsOtherExceptions;
@@ -19,11 +21,59 @@ final class DifferingWalks extends Walks {
   private Run second;
   private String found;
   private IteratorStates iterators;
+  private volatile Trial obstacle;
+  private boolean isObstacleOfSetup;
 
   DifferingWalks(Wish wish, boolean countsOtherExceptions) {
     super(wish);
     other = new Version(wish.after, null, Set.of()).fresh();
     this.countsOtherExceptions = countsOtherExceptions;
+    Branches.begin();
+    Branches.end();
+  }
+
+  @Override
+  boolean repeatsAnyCall() {
+    return true;
+  }
+
+  @Override
+  int walksOfLong() {
+    return wish.isCareful ? WALKS_OF_CAREFUL_LONG : super.walksOfLong();
+  }
+
+  @Override
+  int iterationsOf(Run run) {
+    return Math.min(run.index, second.index);
+  }
+
+  /** Returns the branches that the new version has taken in the edited methods. */
+  @Override
+  Set<String> branches() {
+    Set<String> all = new TreeSet<>(Branches.end());
+    all.removeIf(name -> wish.distances.getOrDefault(name.replaceFirst("#.*", ""), 1) != 0);
+    return all;
+  }
+
+  @Override
+  Trial obstacle() {
+    return isObstacleOfSetup || !hasInstance ? obstacle : null;
+  }
+
+  /** A failed initializer or a missing class or resource explains more than the exception of a constructor. */
+  private void noteObstacle(Throwable thrown) {
+    boolean isOfSetup = thrown instanceof LinkageError || thrown instanceof MissingResourceException;
+    if (isObstacleOfSetup || !isOfSetup && (obstacle != null || hasInstance)) return;
+    Throwable cause = thrown instanceof ExceptionInInitializerError && thrown.getCause() != null ? thrown.getCause() : thrown;
+    Trial trial = new Trial(cause);
+    if (cause instanceof NoClassDefFoundError || cause instanceof MissingResourceException) trial.message = String.valueOf(cause.getMessage());
+    obstacle = trial;
+    isObstacleOfSetup = isOfSetup;
+  }
+
+  /** The old version has just made the call. */
+  void note(IteratorStates states, Term call, Run run) {
+    states.noteWithWrites(call, run);
   }
 
   @Override
@@ -42,12 +92,12 @@ final class DifferingWalks extends Walks {
   private boolean isInBoth(Term call) {
     for (Term operand : call.operands)
       if (!isInBoth(operand)) return false;
-    if (call.kind == Term.Kind.NULL) return wish.mayPassNull;
-    return call.kind != Term.Kind.CALL || other.member(call.name) != null && (number % 2 == 0 || !blamed.contains(call.name));
+    if (call.kind == Term.Kind.NULL) return wish.mayPassNull || liberty == Liberty.NULL;
+    return !call.isCall() || other.member(call.name) != null && (number % 2 == 0 || !blamed.contains(call.name));
   }
 
   /** Says which versions throw; null if the outcomes do not differ. */
-  private String kindOf(Value a, Value b) {
+  String kindOf(Value a, Value b) {
     if (!Run.differ(a, b)) return null;
     boolean isEndless = a == Run.ENDLESS || b == Run.ENDLESS;
     if (a.kind == Run.THROWN && b.kind == Run.THROWN) return countsOtherExceptions && !isEndless ? "both" : null;
@@ -56,11 +106,17 @@ final class DifferingWalks extends Walks {
 
   @Override
   boolean goesOn(List<Term> calls, Run run) {
-    Value outcome = second.step(calls.get(calls.size() - 1));
+    Term call = calls.get(calls.size() - 1);
+    if (run.thrown != null && !Probes.isExhausted()) noteObstacle(run.thrown);
+    Branches.resume();
+    Value outcome = second.step(call);
+    Branches.end();
     noteCoverage();
-    iterators.noteWithWrites(calls.get(calls.size() - 1), run);
-    found = kindOf(run.outcomes.get(calls.size() - 1), outcome);
-    return found == null && !Run.isLast(outcome) && wish.restrictions.align(run, second);
+    note(iterators, call, run);
+    String kind = kindOf(run.outcomes.get(calls.size() - 1), outcome);
+    boolean isExcused = kind == null || wish.excluded.contains(call.name) || kind.endsWith("endless") && isLongWalk() && Loops.areLarge(calls);
+    found = isExcused ? null : kind;
+    return kind == null && !Run.isLast(outcome) && wish.restrictions.align(run, second);
   }
 
   private int needed(List<Term> walk, Run a, Run b) {
@@ -68,7 +124,7 @@ final class DifferingWalks extends Walks {
     for (Term call : walk) {
       if (!careful.allow(call)) return 0;
       Value was = a.step(call), now = b.step(call);
-      careful.noteWithWrites(call, a);
+      note(careful, call, a);
       if (Run.differ(was, now) || Run.isLast(was) || Run.isLast(now)) return found.equals(kindOf(was, now)) ? a.outcomes.size() : 0;
       if (!wish.restrictions.align(a, b)) return 0;
     }
@@ -78,11 +134,11 @@ final class DifferingWalks extends Walks {
   @Override
   boolean end(List<Term> calls, Run run) {
     if (found == null) return true;
-    int tries = examined.merge(found + calls.get(calls.size() - 1).name, 1, Integer::sum);
+    int tries = examined.merge(liberty + found + calls.get(calls.size() - 1).name, 1, Integer::sum);
     if (tries > MOST_ALIKE && Integer.bitCount(tries) > 1) return true;
     List<Term> least = Shrinking.least(calls, walk -> needed(walk, version.begin(), other.begin()));
     int focus = least == null ? 0 : firstOtherState(least);
-    if (least != null && reported.contains(found + least.get(focus).name)) return true;
+    if (least != null && reported.contains(liberty + found + least.get(focus).name)) return true;
     Run alone = least == null ? null : version.fresh().begin();
     if (least == null || needed(least, alone, other.fresh().begin()) != least.size()) {
       boolean isNew = noteStaticState(calls);
@@ -90,7 +146,7 @@ final class DifferingWalks extends Walks {
       if (!isNew) blamed.add(calls.get(calls.size() - 1).name);
       return !isNew || end(calls, run);
     }
-    reported.add(found + least.get(focus).name);
+    reported.add(liberty + found + least.get(focus).name);
     if (focus > 0) blamed.add(least.get(focus).name);
     if (found.endsWith("endless") && !isEndless(least, found.startsWith("old") ? version : other)) return true;
     keep(least, alone, focus, suspects(least, focus), null);

@@ -20,18 +20,21 @@ final class FailingWalks extends Walks {
   private Manners manners;
 
   /**
-   * A careful caller passes only numbers and strings to one instance. It uses an iterator or a view only until it goes back to
-   * the instance, and an iterator as the table of the wish allows.
+   * A careful caller passes only numbers, strings and offered elements to one instance. It uses an iterator or a view only until it
+   * goes back to the instance, and an iterator as the table of the wish allows.
    */
   private final class Manners {
     private final List<Integer> usable = new ArrayList<>();
     private final IteratorStates iterators = new IteratorStates(wish.iterators);
+    /** The latest call, if it has taken an element from a list that the instance has returned. */
+    private int offered = Integer.MIN_VALUE;
 
     boolean allow(Term call) {
       if (call.name.startsWith(LAW)) return true;
       boolean hasReceiver = call.callable.hasReceiver();
       for (Term t : Term.partsOf(call.operands.subList(hasReceiver ? 1 : 0, call.operands.size()))) {
-        boolean isPlain = t.kind == Term.Kind.LITERAL || t.name.startsWith("java/util/Comparator") || t.name.endsWith("/ArrayList;");
+        boolean isPlain = t.kind == Term.Kind.LITERAL || t.kind == Term.Kind.INDEX || t.kind == Term.Kind.RESULT && t.number() == offered
+            || t.name.startsWith("java/util/Comparator") || t.name.endsWith("/ArrayList;");
         if (!isPlain || !hasReceiver && t.kind == Term.Kind.LITERAL && t.value.kind != 'Z' && !(t.value.number() > 1)) return false;
       }
       if (!hasReceiver) return usable.isEmpty() && wish.names.contains(call.name);
@@ -42,6 +45,8 @@ final class FailingWalks extends Walks {
     void note(Term call, Value outcome, Run run) {
       int on = call.callable.hasReceiver() ? call.operands.get(0).number() : -1;
       usable.subList(usable.indexOf(on) + 1, usable.size()).clear();
+      if (call.kind == Term.Kind.CHAIN) usable.clear();
+      offered = call.name.startsWith("java/util/List.get(") ? call.number() : Integer.MIN_VALUE;
       if (outcome.kind == 'O') usable.add(call.number());
       iterators.note(call, run);
     }

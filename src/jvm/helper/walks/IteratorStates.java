@@ -12,6 +12,8 @@ final class IteratorStates {
 
   static final class Table {
     private final Map<String, Integer> kinds = new HashMap<>();
+    /** The members that may only replace an element. */
+    final Set<String> replacing = new HashSet<>();
     private final Set<String> types = new HashSet<>();
     private final Set<Integer> ending = new HashSet<>();
     private final List<int[]> rows = new ArrayList<>();
@@ -20,6 +22,11 @@ final class IteratorStates {
       kinds.put(member, kind);
       types.add(member.substring(0, member.indexOf('.')).replace('/', '.'));
       if (endsOthers) ending.add(kind);
+    }
+
+    /** The call is on an iterator. */
+    boolean has(Term call) {
+      return call.callable.hasReceiver() && kinds.containsKey(call.name);
     }
 
     void addRow(List<String> states) {
@@ -49,8 +56,9 @@ final class IteratorStates {
       if (operand.kind == Term.Kind.RESULT && ended.contains(operand.number())) return false;
     Integer kind = kindOf(call);
     if (kind == null) return true;
+    if (call.isLoop()) return false;
     Integer state = states.get(call.operands.get(0).number());
-    return state != null && call.times == 1 && table.rows.get(state)[ENDS * kind] != NOT_ALLOWED;
+    return state != null && table.rows.get(state)[ENDS * kind] != NOT_ALLOWED;
   }
 
   /** The run has just made the call, which was allowed. */
@@ -67,9 +75,17 @@ final class IteratorStates {
 
   /** The same for a walk that goes back to other objects, whose writes end the use of all iterators. */
   void noteWithWrites(Term call, Run run) {
-    if (kindOf(call) == null && !states.isEmpty() && run.state() != heap) endAll();
+    if (kindOf(call) == null && !states.isEmpty() && (run.isLong || run.state() != heap)) endAll();
     note(call, run);
     if (!states.isEmpty()) heap = run.state();
+  }
+
+  /** The same for a walk that uses an iterator only until it calls any other object. */
+  void noteAlone(Term call, Run run) {
+    Integer on = kindOf(call) == null ? null : call.operands.get(0).number(), state = states.remove(on);
+    endAll();
+    if (state != null) states.put(on, state);
+    note(call, run);
   }
 
   private void endAll() {

@@ -12,11 +12,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
 /** Gives generic types to the members that callers/members.hpp has chosen, and an order that is the same on each JVM. */
 final class Members {
+  static final String HOLDER = "java/util/Objects.requireNonNull(Ljava/lang/Object;)Ljava/lang/Object;";
+
   /** A constructor, a method or the read of a field, as a member of one type. */
   static final class Callable {
     final String name;
@@ -26,6 +29,8 @@ final class Members {
     /** It was seen to change an object, in one of so many calls. */
     boolean writes;
     int watched;
+    /** It was seen to run an edited method, or to return another object of its receiver's type. */
+    boolean runsEdit, isPersistent;
 
     Callable(Typed owner, Member member, Class<?> key) {
       name = nameOf(owner.raw, member);
@@ -35,6 +40,15 @@ final class Members {
           : owner.resolve(member instanceof Field f ? f.getGenericType() : ((Method) member).getGenericReturnType(), key);
       if (member instanceof Executable code)
         for (Type type : code.getGenericParameterTypes()) parameters.add(owner.resolve(type, key));
+    }
+
+    /** A call that returns its argument, so that a variable holds that. */
+    Callable(Typed held) {
+      owner = new Typed(Objects.class, List.of());
+      member = ofJdk(Objects.class, "requireNonNull", Object.class);
+      name = HOLDER;
+      result = held;
+      parameters.add(held);
     }
 
     boolean hasReceiver() {
@@ -50,6 +64,15 @@ final class Members {
   Members(Walks.Wish wish, Class<?> key) {
     this.wish = wish;
     this.key = key;
+  }
+
+  /** The empty name stands for a constructor. */
+  static Member ofJdk(Class<?> owner, String name, Class<?>... parameters) {
+    try {
+      return name.isEmpty() ? owner.getConstructor(parameters) : owner.getMethod(name, parameters);
+    } catch (NoSuchMethodException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   static boolean isOfProgram(Class<?> c) {

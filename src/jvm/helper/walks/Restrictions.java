@@ -46,12 +46,12 @@ final class Restrictions {
   /** Returns whether the version's invariants are true of the operands of a call. One that throws or does not end is false. */
   static boolean holdOf(Version version, Object[] operands) {
     boolean[] holds = {true};
-    for (String invariant : version.assumed)
-      for (Method m : version.type("L" + ownerOf(invariant) + ";").getDeclaredMethods())
-        if (Members.nameOf(m.getDeclaringClass(), m).equals(invariant) && holds[0]) {
-          holds[0] = false;
-          Probes.runAside(() -> holds[0] = holdsOf(m, operands, new ArrayList<>()));
-        }
+    for (String invariant : version.assumed) {
+      Method m = version.invariant(invariant);
+      if (m == null || !holds[0]) continue;
+      holds[0] = false;
+      Probes.runAside(() -> holds[0] = holdsOf(m, operands, new ArrayList<>()));
+    }
     return holds[0];
   }
 
@@ -62,7 +62,6 @@ final class Restrictions {
     if (chosen.size() == types.length) {
       Object[] given = chosen.stream().map(n -> operands[n]).toArray();
       try {
-        invariant.setAccessible(true);
         return Boolean.TRUE.equals(isStatic ? invariant.invoke(null, given) : invariant.invoke(given[0]));
       } catch (ReflectiveOperationException fails) {
         return false;

@@ -27,13 +27,17 @@ final class Run {
   /** The call could not be made, or its end says nothing about the program. */
   static final Value VOID = new Value(THROWN, 0, "");
   private static final int WORK_OF_CALL = 2, WORK_OF_THROW = 10, WORK_OF_EXHAUSTION = 2000, PROBES_OF_WORK = 30, WORK_OF_STATE = 20;
-  private static final int MOST_SHOWN = 64, CALLS_OF_FUEL = 64;
+  private static final int MOST_SHOWN = 64, CALLS_OF_FUEL = 64, ITERATIONS_OF_WORK = 2;
 
   final List<Value> outcomes = new ArrayList<>();
   long fuel = Trial.FUEL;
   /** Of the latest call. */
   Object result;
   Throwable thrown;
+  /** The iterations of the latest loop that have returned. */
+  int index;
+  /** A loop or a long argument may have built more than state() reads. */
+  boolean isLong;
   final Version version;
   /** The objects that the calls have returned, by the number of the call and in their order. */
   final Map<Integer, Object> results = new HashMap<>();
@@ -73,9 +77,8 @@ final class Run {
     result = thrown = null;
     Probes.beginRun(fuel * (1 + call.times / CALLS_OF_FUEL));
     try {
-      for (int n = 0; n < call.times; n++) result = evaluate(call);
-      if (call.times > 1) result = null;
-      outcome = (call.times > 1 || call.name.endsWith(")V")) && result == null ? Observation.NOTHING : observed(result);
+      result = call.isLoop() ? loop(call) : cast(evaluate(call), call.value.text);
+      outcome = (call.isLoop() || call.name.endsWith(")V")) && result == null ? Observation.NOTHING : observed(result);
       if (result != null && "OT[".indexOf(outcome.kind) >= 0 && results.put(call.number(), result) == null) objects.add(result);
     } catch (InvocationTargetException e) {
       thrown = e.getCause();
@@ -87,11 +90,29 @@ final class Run {
     }
     if (Probes.isExhausted()) outcome = ENDLESS;
     // No test can expect an exception of a loop. A single call after a shorter one shows it.
-    if (Probes.hasExited || call.times > 1 && outcome.kind == THROWN) outcome = VOID;
+    if (Probes.hasExited || call.isLoop() && outcome.kind == THROWN) outcome = VOID;
     Version.work += WORK_OF_CALL + Math.min(Probes.spent, Trial.FUEL * (1 + call.times / CALLS_OF_FUEL)) / PROBES_OF_WORK;
+    if (call.isLoop()) Version.work += index / ITERATIONS_OF_WORK;
     if (thrown != null) Version.work += isLast(outcome) ? WORK_OF_EXHAUSTION : WORK_OF_THROW;
     outcomes.add(outcome);
     return outcome;
+  }
+
+  private Object loop(Term call) throws ReflectiveOperationException {
+    isLong = true;
+    Object latest = null;
+    for (index = 0; index < call.times; index++) {
+      Object[] given = operandsOf(call);
+      if (call.kind == Term.Kind.CHAIN && index > 0) given[0] = Objects.requireNonNull(latest);
+      if (call.isCall()) latest = call(call.name, given);
+    }
+    return call.kind == Term.Kind.CHAIN ? latest : null;
+  }
+
+  /** javac inserts this cast where a caller takes a generic result. */
+  private Object cast(Object o, String descriptor) throws InvocationTargetException {
+    if (o == null || descriptor.isEmpty() || version.type(descriptor).isInstance(o)) return o;
+    throw new InvocationTargetException(new ClassCastException());
   }
 
   /** Returns a hash of the objects that the calls have returned, with their private fields. */
@@ -113,23 +134,40 @@ final class Run {
         || c == LinkedHashSet.class || c == java.util.Optional.class || c.getName().startsWith("java.util.ImmutableCollections$List");
   }
 
-  private Object evaluate(Term term) throws ReflectiveOperationException {
-    if (term.kind == Term.Kind.LITERAL) return term.value.boxed();
+  private Object[] operandsOf(Term term) throws ReflectiveOperationException {
     Object[] given = new Object[term.operands.size()];
     for (int n = 0; n < given.length; n++) given[n] = evaluate(term.operands.get(n));
+    return given;
+  }
+
+  private Object evaluate(Term term) throws ReflectiveOperationException {
     return switch (term.kind) {
-      case LITERAL, NULL -> null;
+      case LITERAL -> term.value.boxed();
+      case INDEX -> term.at(index).boxed();
+      case NULL -> null;
       case RESULT -> Objects.requireNonNull(results.get(term.number()));
-      case CALL -> {
-        if (!Restrictions.holdOf(version, given)) throw new IllegalStateException("an assumed invariant is false");
-        yield call(version.member(term.name), given);
-      }
-      case CONTAINER -> container(version.type(term.name), given);
-      case CONSTANT, IDENTITY, EQUALS, COLLECTS -> lambda(term.kind, version.type(term.name), given.length == 0 ? null : given[0]);
+      case CALL -> call(term.name, operandsOf(term));
+      case CHAIN, LOOP -> loop(term);
+      case CONTAINER -> container(version.type(term.name), operandsOf(term));
+      case RANGE -> range(term);
+      case CONSTANT, IDENTITY, EQUALS, COLLECTS -> lambda(term, operandsOf(term));
+      case CALLS_BACK -> lambda(term, operandsOf(term.with(term.operands.subList(1, term.operands.size()))));
     };
   }
 
-  private static Object call(Member member, Object[] given) throws ReflectiveOperationException {
+  private Object range(Term term) throws ReflectiveOperationException {
+    isLong = true;
+    Version.work += term.times / ITERATIONS_OF_WORK;
+    Class<?> type = version.type(term.name), element = type.getComponentType();
+    if (element != null && element.isPrimitive() && element != int.class) return Array.newInstance(element, term.times);
+    Object[] given = new Object[term.times];
+    for (int n = 0; n < given.length; n++) given[n] = term.at(n).boxed();
+    return container(type, given);
+  }
+
+  private Object call(String name, Object[] given) throws ReflectiveOperationException {
+    if (!Restrictions.holdOf(version, given)) throw new IllegalStateException("an assumed invariant is false");
+    Member member = version.member(name);
     if (member instanceof Constructor<?> c) return c.newInstance(given);
     if (member instanceof Field f) return f.get(given.length == 0 ? null : given[0]);
     Method m = (Method) member;
@@ -150,13 +188,25 @@ final class Run {
   }
 
   @SuppressWarnings("unchecked")
-  private static Object lambda(Term.Kind kind, Class<?> type, Object operand) {
+  private Object lambda(Term term, Object[] operands) {
+    Term.Kind kind = term.kind;
+    Class<?> type = version.type(term.name);
+    Object operand = operands.length == 0 ? null : operands[0];
     return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, m, given) -> {
       if (m.isDefault()) return InvocationHandler.invokeDefault(self, m, given);
       // The string of a real lambda differs from JVM to JVM too.
       if (m.getDeclaringClass() == Object.class) return given != null ? (Object) (self == given[0]) : m.invoke(new Object());
-      if (kind == Term.Kind.COLLECTS) return ((List<Object>) operand).add(given[0]);
+      if (kind == Term.Kind.COLLECTS) return ((List<Object>) operand).add(operands.length > 1 ? operands[1] : given[0]);
+      if (kind == Term.Kind.CALLS_BACK) callBack(term.operands.get(0));
       return kind == Term.Kind.IDENTITY ? given[given.length - 1] : kind == Term.Kind.EQUALS ? (Object) Objects.equals(given[0], operand) : operand;
     });
+  }
+
+  private void callBack(Term call) throws Throwable {
+    try {
+      evaluate(call);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
   }
 }

@@ -48,8 +48,8 @@ final class Shrinking {
         take(without(from, from + size));
     // The receiver may stand in for a result of its own type.
     for (Term call : best)
-      if (call.callable.hasReceiver() && call.callable.result.raw == call.callable.owner.raw)
-        take(replaced(best, t -> t.kind == Term.Kind.RESULT && t.number() == call.number(), call.operands.get(0)));
+      if (call.isCall() && call.callable.hasReceiver() && call.callable.result.raw == call.callable.owner.raw)
+        take(Term.replaced(best, t -> t.kind == Term.Kind.RESULT && t.number() == call.number(), call.operands.get(0)));
   }
 
   /** The calls that use a deleted result go too. */
@@ -73,7 +73,7 @@ final class Shrinking {
     for (int at = 0; at < Term.partsOf(best).size(); at++) {
       Term old = Term.partsOf(best).get(at);
       for (Term simpler : simpler(old))
-        if (take(replaced(best, t -> t == old, simpler))) {
+        if (take(Term.replaced(best, t -> t == old, simpler))) {
           at--;
           break;
         }
@@ -88,7 +88,14 @@ final class Shrinking {
       rest.subList(n, n + width).clear();
       all.add(term.with(rest));
     }
-    if (term.times > 1) all.addAll(List.of(term.repeated(1), term.repeated((term.times + 1) / 2), term.repeated(term.times - 1)));
+    if (term.kind == Term.Kind.LOOP) all.addAll(term.body());
+    if (term.kind == Term.Kind.INDEX) all.add(Term.literal(term.at(1)));
+    if (term.kind == Term.Kind.RANGE) all.add(new Term(Term.Kind.CONTAINER, term.name, Observation.NOTHING, List.of()));
+    // An index needs a loop around it.
+    int least = term.kind == Term.Kind.LOOP || term.has(Term.Kind.INDEX) ? 2 : 1;
+    if (term.times > least) all.add(term.kind == Term.Kind.CHAIN && least == 1 ? term.as(Term.Kind.CALL, term.value).repeated(1) : term.repeated(least));
+    for (int fewer = term.times / 2; fewer > 0; fewer = fewer > 1 ? Math.max(1, fewer / 4) : 0)
+      if (term.times - fewer > least) all.add(term.repeated(term.times - fewer));
     if (term.kind == Term.Kind.NULL && term.name.endsWith("/String;")) all.add(Term.literal(Value.of("z")));
     if (term.kind == Term.Kind.NULL && term.name.endsWith("/Integer;")) all.add(Term.literal(Value.of('I', 1)));
     return all;
@@ -102,13 +109,7 @@ final class Shrinking {
     long next = 1;
     for (long key : keys) {
       Predicate<Term> isKey = t -> t.kind == Term.Kind.LITERAL && t.value.kind == 'I' && t.value.bits == key;
-      next = 1 + (key > next && take(replaced(best, isKey, Term.literal(Value.of('I', next)))) ? next : key);
+      next = 1 + (key > next && take(Term.replaced(best, isKey, Term.literal(Value.of('I', next)))) ? next : key);
     }
-  }
-
-  private static List<Term> replaced(List<Term> terms, Predicate<Term> isOld, Term by) {
-    List<Term> all = new ArrayList<>();
-    for (Term t : terms) all.add(isOld.test(t) ? by : t.operands.isEmpty() ? t : t.with(replaced(t.operands, isOld, by)));
-    return all;
   }
 }

@@ -2,6 +2,7 @@
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** An expression of a walk. It names classes and members by strings, so any version of the program can evaluate it. */
 final class Term {
@@ -11,22 +12,32 @@ final class Term {
     RESULT,
     /** Its name is "p/C.m(I)V" or "p/C.f". A receiver is its first operand. */
     CALL,
+    /** A repeated call whose receiver is its own previous result. It yields the last one. */
+    CHAIN,
+    /** Its operands are calls, which it repeats in turn. It has the name and the callable of the last. */
+    LOOP,
+    /** The number of the iteration. Its value says whether as an int or as a string. */
+    INDEX,
     /** Its name is the descriptor of an array, a collection or a map. */
     CONTAINER,
+    /** An array or a collection of the first `times` such numbers. An array of other primitives has zeros. */
+    RANGE,
     /** Lambdas, whose name is the descriptor of an interface. They return their operand, if they have one. */
     CONSTANT,
     /** These return their last argument, compare their first one with the operand, or add it to that list. */
-    IDENTITY, EQUALS, COLLECTS
+    IDENTITY, EQUALS, COLLECTS,
+    /** A lambda that makes the call in its first operand, and then returns the second, if there is one. */
+    CALLS_BACK
   }
 
   final Kind kind;
   final String name;
-  /** Of a literal. Of a call and of its result, the bits are the number of the call. */
+  /** Of a literal. Of a call and of its result, the bits are the number of the call, and the text may be the descriptor of its cast. */
   final Value value;
   final List<Term> operands;
   /** Of a call, unless the walk was read from another JVM. */
   Members.Callable callable;
-  /** A call that is made more than once is a loop, and has no result. */
+  /** A call that is made more than once is a loop, and has no result unless it is a chain. */
   int times = 1;
 
   Term(Kind kind, String name, Value value, List<Term> operands) {
@@ -42,6 +53,50 @@ final class Term {
 
   static Term literal(Value value) {
     return new Term(Kind.LITERAL, "-", value, List.of());
+  }
+
+  static Term inTurn(Term first, Term second, int times) {
+    Term loop = new Term(Kind.LOOP, second.name, second.value, List.of(first, second));
+    loop.callable = second.callable;
+    return loop.repeated(times);
+  }
+
+  static List<Term> replaced(List<Term> terms, Predicate<Term> isOld, Term by) {
+    List<Term> all = new ArrayList<>();
+    for (Term t : terms) all.add(isOld.test(t) ? by : t.operands.isEmpty() ? t : t.with(replaced(t.operands, isOld, by)));
+    return all;
+  }
+
+  boolean isCall() {
+    return kind == Kind.CALL || kind == Kind.CHAIN;
+  }
+
+  boolean isLoop() {
+    return kind == Kind.LOOP || kind == Kind.CHAIN || kind == Kind.CALL && times > 1;
+  }
+
+  /** Returns the calls of a statement, each with the number of its repetitions. */
+  List<Term> body() {
+    return kind == Kind.LOOP ? List.of(operands.get(0).repeated(times), operands.get(1).repeated(times)) : List.of(this);
+  }
+
+  boolean has(Kind part) {
+    for (Term operand : operands)
+      if (operand.has(part)) return true;
+    return kind == part;
+  }
+
+  /** Returns the same call as one of this kind, with this number and cast. */
+  Term as(Kind other, Value number) {
+    Term copy = new Term(other, name, number, operands);
+    copy.callable = callable;
+    copy.times = times;
+    return copy;
+  }
+
+  /** Returns the literal that an index stands for in this iteration. */
+  Value at(int index) {
+    return value.kind == 'L' ? Value.of(String.valueOf(index)) : Value.of('I', index);
   }
 
   int number() {

@@ -3,6 +3,7 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Member;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ final class Version {
   private final List<URL> path;
   private final Map<String, Member> members = new HashMap<>();
   private final Map<String, Class<?>> types = new HashMap<>();
+  private final Map<String, Method> invariants = new HashMap<>();
   private ClassLoader loader;
 
   Version(List<URL> path, ClassLoader loader, Set<String> assumed) {
@@ -39,6 +41,7 @@ final class Version {
   void reload() {
     loader = fresh().loader;
     members.clear();
+    invariants.clear();
     types.clear();
   }
 
@@ -52,6 +55,15 @@ final class Version {
     Class<?> known = types.get(descriptor);
     if (known == null) types.put(descriptor, known = MethodType.fromMethodDescriptorString("()" + descriptor, loader).returnType());
     return known;
+  }
+
+  /** Returns a method that a class declares, also a private one; null if it has none. */
+  Method invariant(String name) {
+    return invariants.computeIfAbsent(name, unused -> {
+      for (Method m : type("L" + name.substring(0, name.indexOf('.')) + ";").getDeclaredMethods())
+        if (Members.nameOf(m.getDeclaringClass(), m).equals(name) && m.trySetAccessible()) return m;
+      return null;
+    });
   }
 
   /** Returns null if this version has no such member that a caller can use. */

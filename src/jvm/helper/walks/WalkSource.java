@@ -20,20 +20,23 @@ final class WalkSource {
 
   final List<Value> literals = new ArrayList<>();
   private final String home;
-  private final boolean isTyped;
+  private final boolean isTyped, isCaptured;
+  private int lambdas;  // around the expression that is being written
   private final Map<Integer, String> variables = new HashMap<>();
   private final Map<Integer, Class<?>> types = new HashMap<>();
 
-  WalkSource(List<Term> walk, String home, boolean isTyped) {
+  /** A test makes a call that throws inside a lambda, which can capture no variable that changes. */
+  WalkSource(List<Term> walk, String home, boolean isTyped, boolean throwsAny) {
     this.home = home;
     this.isTyped = isTyped;
+    isCaptured = throwsAny;
     Set<Integer> used = new HashSet<>();
     for (Term t : Term.partsOf(walk))
       if (t.kind == Term.Kind.RESULT) used.add(t.number());
     for (Term call : walk) {
-      if (!used.contains(call.number())) continue;
+      if (!used.contains(call.number()) && call.kind != Term.Kind.CHAIN && call.value.text.isEmpty()) continue;
       Class<?> type = call.callable.result.raw;
-      String word = type.getSimpleName().replaceAll(".*([A-Z][a-z])", "$1").toLowerCase(java.util.Locale.ROOT);
+      String word = type.isArray() ? "array" : type.getSimpleName().replaceAll(".*([A-Z][a-z])", "$1").toLowerCase(java.util.Locale.ROOT);
       String name = !RESERVED.contains(" " + word + " ") && !home.startsWith(word) ? word : word + 1;
       for (int n = 2; variables.containsValue(name); n++) name = word + n;
       variables.put(call.number(), name);
@@ -47,11 +50,30 @@ final class WalkSource {
   }
 
   String statement(Term call) {
-    if (call.times > 1) return "for (int i = 0; i < " + call.times + "; i++) " + expression(call, null);
-    if (variable(call).isEmpty()) return expression(call, null);
-    Typed type = call.callable.result;
-    String cast = isTyped || erasedResult(call) == type.raw ? "" : "(" + name(type.raw) + ") ";
-    return name(type) + " " + variable(call) + " = " + cast + expression(call, null);
+    if (call.kind == Term.Kind.CHAIN) return chain(call);
+    if (call.isLoop()) return head(call) + expression(call, null);
+    return variable(call).isEmpty() ? expression(call, null) : name(call.callable.result) + " " + variable(call) + " = " + cast(call) + expression(call, null);
+  }
+
+  /** Returns a call as a test asserts it. Only the use of a result makes javac cast it. */
+  String asserted(Term call) {
+    if (call.isLoop()) return statement(call);
+    return call.value.text.isEmpty() ? expression(call, null) : "java.util.Objects.hashCode((" + name(call.callable.result.raw) + ") " + expression(call, null) + ")";
+  }
+
+  private String cast(Term call) {
+    Class<?> type = call.callable.result.raw;
+    return isTyped || erasedResult(call) == type || call.name.equals(Members.HOLDER) ? "" : "(" + name(type) + ") ";
+  }
+
+  private static String head(Term loop) {
+    return "for (int i = 0; i < " + loop.times + "; i++) ";
+  }
+
+  private String chain(Term call) {
+    String type = name(call.callable.result), latest = variable(call) + (isCaptured ? "SoFar" : "");
+    return type + " " + latest + " = " + expression(call.operands.get(0), null) + "; " + head(call) + latest + " = " + cast(call) + call(call, latest)
+        + (isCaptured ? "; " + type + " " + variable(call) + " = " + latest : "");
   }
 
   static Class<?> erasedResult(Term call) {
@@ -79,16 +101,19 @@ final class WalkSource {
       }
       case NULL -> "null";
       case RESULT -> variables.get(term.number());
-      case CALL -> call(term);
+      case INDEX -> term.value.kind == 'L' ? "String.valueOf(i)" : "i";
+      case CALL, CHAIN -> call(term, term.callable.hasReceiver() ? expression(term.operands.get(0), null) : name(term.callable.owner.raw));
+      case LOOP -> "{ " + expression(term.operands.get(0), null) + "; " + expression(term.operands.get(1), null) + "; }";
+      case RANGE -> range(term, type.raw);
       case CONTAINER -> container(term, type);
-      case CONSTANT, IDENTITY, EQUALS, COLLECTS -> lambda(term, type.raw);
+      case CONSTANT, IDENTITY, EQUALS, COLLECTS, CALLS_BACK -> lambda(term, type.raw);
     };
   }
 
-  private String call(Term term) {
+  private String call(Term term, String on) {
     Members.Callable c = term.callable;
     int first = c.hasReceiver() ? 1 : 0;
-    String on = first == 1 ? expression(term.operands.get(0), null) : name(c.owner.raw);
+    if (term.name.equals(Members.HOLDER)) return expression(term.operands.get(0), c.result);
     if (c.member instanceof Field) return on + "." + c.member.getName();
     List<String> arguments = new ArrayList<>();
     for (int n = 0; n < c.parameters.size(); n++) arguments.add(argument(term.operands.get(first + n), c, n));
@@ -111,7 +136,7 @@ final class WalkSource {
   }
 
   private boolean mayTake(Class<?> parameter, Term term) {
-    if (term.kind == Term.Kind.LITERAL) return parameter.isPrimitive() ? term.value.kind != 'L' : parameter.isInstance(term.value.boxed());
+    if (term.kind == Term.Kind.LITERAL || term.kind == Term.Kind.INDEX) return parameter.isPrimitive() ? term.value.kind != 'L' : parameter.isInstance(term.value.boxed());
     if (term.kind == Term.Kind.RESULT) return parameter.isAssignableFrom(types.get(term.number()));
     if (term.kind == Term.Kind.CALL) return parameter.isAssignableFrom(erasedResult(term));
     return !parameter.isPrimitive();
@@ -128,12 +153,27 @@ final class WalkSource {
     return "new " + of + (isTyped ? "<>(" : "(") + (all.isEmpty() ? "" : (isMap ? "java.util.Map.of(" : "java.util.Arrays.asList(") + all + ")") + ")";
   }
 
+  private String range(Term term, Class<?> type) {
+    Class<?> element = type.getComponentType();
+    String numbers = "java.util.stream.IntStream.range(0, " + term.times + ")";
+    if (element == int.class) return numbers + ".toArray()";
+    if (element != null && element.isPrimitive()) return "new " + element + "[" + term.times + "]";
+    numbers += term.value.kind == 'L' ? ".mapToObj(String::valueOf)" : ".boxed()";
+    if (element != null) return numbers + ".toArray(" + name(type) + "::new)";
+    return "new " + term.name.substring(1, term.name.length() - 1).replace('/', '.') + (isTyped ? "<>(" : "(") + numbers + ".collect(java.util.stream.Collectors.toList()))";
+  }
+
   private String lambda(Term term, Class<?> type) {
     List<String> names = new ArrayList<>();
-    for (int n = Members.functionOf(type).getParameterCount(); names.size() < n; ) names.add("arg" + (char) ('A' + names.size()));
+    for (int n = Members.functionOf(type).getParameterCount(); names.size() < n; ) names.add("arg" + (char) ('A' + names.size()) + "_".repeat(lambdas));
+    lambdas++;
     String operand = term.operands.isEmpty() ? "{}" : expression(term.operands.get(0), null);
-    String body = term.kind == Term.Kind.IDENTITY ? names.get(names.size() - 1) : term.kind == Term.Kind.COLLECTS ? operand + ".add(argA)"
-        : term.kind == Term.Kind.EQUALS ? "java.util.Objects.equals(argA, " + operand + ")" : operand;
+    String second = term.operands.size() > 1 ? expression(term.operands.get(1), null) : null;
+    lambdas--;
+    String body = term.kind == Term.Kind.IDENTITY ? names.get(names.size() - 1)
+        : term.kind == Term.Kind.COLLECTS ? operand + ".add(" + (second != null ? second : names.get(0)) + ")"
+        : term.kind == Term.Kind.EQUALS ? "java.util.Objects.equals(" + names.get(0) + ", " + operand + ")"
+        : second != null ? "{ " + operand + "; return " + second + "; }" : operand;
     return (names.size() == 1 ? names.get(0) : "(" + String.join(", ", names) + ")") + " -> " + body;
   }
 }

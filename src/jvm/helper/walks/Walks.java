@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 
 /** Seeded random walks over the members of one class (docs/decisions/0030-random-walks.md). A subclass says what they look for. */
 abstract class Walks implements Fuzzer.Job {
   private static final int WALKS_OF_DOMAIN = 4, WALKS_RUN_TWICE = 6, PATIENCE = 400, WORK_OF_WALK = 100;
   /** One of so many walks takes a size from the constants between these two. Single calls reach the smaller sizes. */
   private static final int WALKS_OF_SIZE = 8, LEAST_SIZE = 16, MOST_SIZE = 1024;
+  /** One of so many walks is not aimed. The number shares no factor with the other periods. */
+  private static final int WALKS_OF_UNAIMED = 7;
 
   /** What jvm/fuzzer.cpp sends beside the aim. */
   static final class Wish {
@@ -29,7 +32,12 @@ abstract class Walks implements Fuzzer.Job {
     final List<Object> constants = new ArrayList<>();
     final Restrictions restrictions = new Restrictions();
     final IteratorStates.Table iterators = new IteratorStates.Table();
-    boolean mayPassNull;
+    /** By member or edited method, as in equiv/java/distances.hpp. */
+    final Map<String, Integer> distances = new HashMap<>();
+    /** These members only build states. */
+    final Set<String> excluded = new HashSet<>();
+    final Set<String> invariants = new TreeSet<>();
+    boolean mayPassNull, isCareful;
   }
 
   final Wish wish;
@@ -38,12 +46,15 @@ abstract class Walks implements Fuzzer.Job {
   volatile boolean isStopped;
   /** The number of this walk, and that of the latest one which took a new edge or found something. */
   int number, latest;
+  Liberty liberty = Liberty.NONE;
+  boolean hasPersistentCall, hasInstance, hasRunEdit;
   private final List<String> kept = new ArrayList<>();
   private final Set<String> entered = new HashSet<>();
-  private final SplittableRandom random = new SplittableRandom(1);
+  private final SplittableRandom random = new SplittableRandom(1), randomOfLong = new SplittableRandom(2);
   private final List<Members> members = new ArrayList<>();
   private Domain domain;
-  private boolean isSaturated, hasInstance;
+  private volatile Set<String> branches;
+  private boolean isSaturated, isLong;
 
   Walks(Wish wish) {
     this.wish = wish;
@@ -65,6 +76,60 @@ abstract class Walks implements Fuzzer.Job {
     return false;
   }
 
+  /** Long walks repeat any writing call and pass long arguments. Otherwise they only let a persistent structure grow. */
+  boolean repeatsAnyCall() {
+    return false;
+  }
+
+  /** A long walk follows so many others. */
+  int walksOfLong() {
+    return WALKS_OF_SIZE;
+  }
+
+  /** Returns the iterations of the latest loop that have returned in each version. */
+  int iterationsOf(Run run) {
+    return run.index;
+  }
+
+  /** Nothing is left to look for. */
+  boolean isDone() {
+    return isSaturated;
+  }
+
+  /** Returns the branches that the reply has, as the goals of one test; null if it has none. */
+  Set<String> branches() {
+    return null;
+  }
+
+  /** Returns the liberty that these calls take. */
+  Liberty libertyOf(List<Term> walk) {
+    return Liberty.NONE;
+  }
+
+  /** Returns the failure that has kept the walks from their aim, or null. */
+  Trial obstacle() {
+    return null;
+  }
+
+  final boolean isLongWalk() {
+    return isLong;
+  }
+
+  final boolean admitsAll(Term statement) {
+    for (Term call : statement.body())
+      if (!admits(call) || call.isLoop() && wish.excluded.contains(call.name)) return false;
+    return true;
+  }
+
+  final boolean keepsResultOf(Term call) {
+    return !wish.excluded.contains(call.name) || !call.callable.hasReceiver() && call.callable.result.raw == subject;
+  }
+
+  /** Returns none for a walk that is not aimed. */
+  final Map<String, Integer> distances() {
+    return number % WALKS_OF_UNAIMED == WALKS_OF_UNAIMED - 1 ? Map.of() : wish.distances;
+  }
+
   /** Returns how often this walk repeats its first writing call, so that a structure grows past a constant of its code; 0: it does not. */
   int size() {
     List<Integer> sizes = new ArrayList<>();
@@ -82,19 +147,32 @@ abstract class Walks implements Fuzzer.Job {
       subject = version.type("L" + of + ";");
       for (Class<?> key : List.of(Integer.class, String.class)) members.add(new Members(wish, key));
     }
-    for (boolean goesOn = true; goesOn && Version.work < most && !isStopped && !isSaturated; number++) {
+    for (boolean goesOn = true; goesOn && Version.work < most && !isStopped && !isDone(); number++) {
       if (number % WALKS_OF_DOMAIN == 0) domain = new Domain(random, wish.constants, hasOrdinaryValues(), wish.mayPassNull);
       Members api = members.get(number / WALKS_OF_DOMAIN % 5 == 4 ? 1 : 0);
-      Run run = version.begin();
-      Walk walk = new Walk(this, api, domain, run);
-      begin();
-      walk.draw(Typed.of(subject, api.key));
-      hasInstance |= walk.holdsObject();
-      goesOn = end(walk.calls, run);
-      if (number < WALKS_RUN_TWICE && !version.begin().all(walk.calls).endsLike(version.begin().all(walk.calls))) noteStaticState(walk.calls);
-      Version.work += WORK_OF_WALK;
+      isLong = false;
+      goesOn = walk(api, domain, null, List.of());
+      isLong = goesOn && (number + 1) % walksOfLong() == 0 && (repeatsAnyCall() || hasPersistentCall);
+      if (isLong) {
+        Domain own = new Domain(randomOfLong, wish.constants, hasOrdinaryValues(), false);
+        goesOn = walk(api, own, new Loops(wish.constants, own), List.of());
+      }
       isSaturated = number > 3 * latest + (entered.isEmpty() ? WALKS_RUN_TWICE : PATIENCE);
     }
+    branches = branches();
+  }
+
+  /** The walk begins with the given calls. Returns whether further walks follow in this request. */
+  private boolean walk(Members api, Domain values, Loops loops, List<Term> given) {
+    Run run = version.begin();
+    begin();
+    Walk walk = new Walk(this, api, values, run, loops);
+    walk.draw(Typed.of(subject, api.key), given);
+    hasInstance |= !walk.held.isEmpty();
+    boolean goesOn = end(walk.calls, run);
+    if (!isLong && number < WALKS_RUN_TWICE && !version.begin().all(walk.calls).endsLike(version.begin().all(walk.calls))) noteStaticState(walk.calls);
+    Version.work += WORK_OF_WALK;
+    return goesOn && (walk.unrolled.isEmpty() || walk(api, values, null, walk.unrolled));
   }
 
   /** A walk has ended in another way than before. Returns whether static state may be the cause, and not chance. */
@@ -106,6 +184,8 @@ abstract class Walks implements Fuzzer.Job {
 
   final boolean made(List<Term> calls, Run run) {
     noteCoverage();
+    for (Probes.Body body : wish.distances.isEmpty() ? List.<Probes.Body>of() : Probes.ENTERED)
+      if (wish.distances.getOrDefault(body.name, 1) == 0) hasRunEdit = calls.get(calls.size() - 1).callable.runsEdit = true;
     // A large number may be what made the call long.
     if (Run.isLast(run.outcomes.get(run.outcomes.size() - 1)) && run.thrown != null)
       for (Term t : calls.get(calls.size() - 1).addParts(new ArrayList<>()))
@@ -136,15 +216,15 @@ abstract class Walks implements Fuzzer.Job {
     StringBuilder all = new StringBuilder(word(Term.code(walk)) + word(ends.toString()) + " " + focus + " " + names.size());
     for (String name : names) all.append(word(name));
     for (boolean isTyped : new boolean[] {false, true}) {
-      WalkSource source = new WalkSource(walk, subject.getPackageName(), isTyped);
+      WalkSource source = new WalkSource(walk, subject.getPackageName(), isTyped, ends.indexOf("X") >= 0);
       all.append(' ').append(walk.size());
       for (Term call : walk)
-        all.append(word(call.name) + word(source.statement(call)) + word(call.times > 1 ? source.statement(call) : source.expression(call, null)) + word(source.variable(call))
-            + word(call.times > 1 ? "V" : WalkSource.erasedResult(call).descriptorString()));
+        all.append(word(call.name) + word(source.statement(call)) + word(source.asserted(call)) + word(source.variable(call))
+            + word(call.isLoop() ? "V" : WalkSource.erasedResult(call).descriptorString()));
       all.append(' ').append(source.literals.size());
       for (Value v : source.literals) all.append(' ').append(v.kind).append(' ').append(v);
     }
-    all.append(failure == null ? " 0" : " 1");
+    all.append(' ').append(libertyOf(walk).ordinal()).append(failure == null ? " 0" : " 1");
     if (failure != null) failure.writeFailure(all);
     kept.add(all.toString());
   }
@@ -156,7 +236,11 @@ abstract class Walks implements Fuzzer.Job {
 
   @Override
   public final synchronized String result() {
-    return (hasInstance ? " 1 0 " : " 0 0 ") + (isSaturated ? 1 : 0) + " 0 0 0 0 0 " + Version.work + " " + kept.size() + String.join("", kept);
+    StringBuilder all = new StringBuilder(hasInstance ? " 1" : " 0").append(hasRunEdit ? " 1" : " 0").append(isDone() ? " 1" : " 0").append(" 0 0 0");
+    if (branches != null) Pool.writeResults(branches, List.of(), all.append(" 1 - 0"));
+    all.append(branches != null ? " 0 0 0" : " 0").append(" 0 ").append(Version.work).append(' ').append(kept.size()).append(String.join("", kept));
+    if (obstacle() != null) obstacle().writeFailure(all);
+    return all.toString();
   }
 
   /** Runs a walk that was kept, and returns it as a test with one result for each call. The last call may lack an end. */

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// The random walks that test a class beyond the bounds of its search of states (docs/reference/java-commands.md).
+//
+// They call only what that search has run, and keep its trusted facts and its refusals. They support no verdict.
+#pragma once
+
+#include <heapsum/apps/check/brief_scans.hpp>
+#include <heapsum/apps/check/states.hpp>
+#include <heapsum/programs/selection.hpp>
+
+namespace heapsum::check {
+
+struct PassedClass {
+  const closure::Evidence& found;
+  const programs::Selection& selection;
+  StateSearcher& searcher;
+};
+
+struct WalkedFailure {
+  const classfile::Method* method = nullptr;  // of the last call; null for a field
+  report::Defect defect{};                    // with its calls
+};
+
+struct Walked {
+  std::vector<WalkedFailure> failures{};
+  std::set<report::RefusedCall> refused{};  // those that the search has not seen
+};
+
+Walked walk_beyond(const PassedClass& passed, BriefScans& scans, task::Work work);
+
+}  // namespace heapsum::check
