@@ -110,7 +110,9 @@ Evidence Search::explore() {
       continue;
     }
     // The lower bound holds, but it must not hide a state that may fail or differ.
-    std::ranges::move(guards_.found(surface_).obstacles, std::back_inserter(ended.obstacles));
+    for (Obstacle& one : guards_.found(surface_).obstacles)
+      if (std::ranges::count(ended.obstacles, one.what, &Obstacle::what) == 0)
+        ended.obstacles.push_back(std::move(one));
     if (surface_.is_trusting())
       std::ranges::copy_if(
           found_.obstacles, std::back_inserter(ended.obstacles),

@@ -64,7 +64,7 @@ bool may_run(const callers::Call& call, const programs::Entry& entry) {
 
 bool is_in_setup(const programs::Entry& entry, const calls::Sequence& sequence) {
   return std::ranges::any_of(sequence.calls, [&](const callers::Call& call) {
-    return sequence.statements.at(call.statement).role == drivers::Role::setup &&
+    return call.statement < sequence.statements.size() && sequence.statements[call.statement].role == drivers::Role::setup &&
            may_run(call, entry);
   });
 }
@@ -264,22 +264,23 @@ class PooledComparison {
             calls.after.exception.empty());
   }
 
+  [[nodiscard]] bool counts(const DifferingCalls& found) const {
+    return counts_as_built({found.sequence, found.calls, found.observer}, versions_, settings_, before_.api);
+  }
+
   void examine(const CalledSubject& method, const std::vector<DifferingCalls>& suspects,
                TwoPools& both, const calls::Pool& guide) {
     std::map<Weakness, int> tried;
     for (const DifferingCalls& suspect : suspects) {
-      if (!shows(suspect, method) ||
-          !counts_as_built({suspect.sequence, suspect.calls, suspect.observer}, versions_,
-                           settings_, before_.api))
-        continue;
+      if (!shows(suspect, method) || !counts(suspect)) continue;
       const Weakness weakness(observer_in(suspect, method).has_value(),
                               suspect.difference.is_likely_fix);
       if (!would_improve(method, weakness) || ++tried[weakness] > kMostSuspects) continue;
-      if (const auto least = both.confirmed(suspect, guide);
-          least &&
-          counts_as_built({least->sequence, least->calls, least->observer}, versions_, settings_,
-                          before_.api) &&
-          (least->sequence.entry == method.entry || is_in_setup(method.entry, least->sequence)))
+      auto least = both.confirmed(suspect, guide);
+      // Shortening may have removed the test of an iterator.
+      if (least && !counts(*least)) least = both.stable(suspect.sequence);
+      if (least && counts(*least) &&
+(least->sequence.entry == method.entry || is_in_setup(method.entry, least->sequence)))
         found_.by_subject[method.subject] = {
             least->difference,
             {method.entry.owner, calls::asserting(least->sequence, least->before, before_.api,
