@@ -98,6 +98,7 @@ std::vector<TracedCall> calls_of(const std::vector<const Move*>& moves, const Su
   std::set<std::size_t> writers;
   std::vector<Operand> held;
   std::size_t drawn = 0;
+  bool has_just_written = false;
   const auto plain = [&](From from) {
     if (from.kind != From::Kind::any) return Operand{Operand::Kind::null};
     return Operand{Operand::Kind::any, 0, drawn < values.size() ? values[drawn++] : 0};
@@ -117,7 +118,7 @@ std::vector<TracedCall> calls_of(const std::vector<const Move*>& moves, const Su
     std::ranges::transform(move->operands, std::back_inserter(operands), operand);
     if (move->test != nullptr && !move->omits_test && (move->writes || move == moves.back())) {
       // A test that writes nothing need not come twice.
-      if (!calls.empty() && calls.back().callee == move->test->callable && !calls.back().writes)
+      if (!calls.empty() && calls.back().callee == move->test->callable && !has_just_written)
         writers.erase(calls.size() - 1);
       writers.insert(calls.size());
       calls.push_back({.callee = move->test->callable, .operands = operands, .is_true = true});
@@ -125,7 +126,8 @@ std::vector<TracedCall> calls_of(const std::vector<const Move*>& moves, const Su
     if (const Member* m = move->member) {
       if (move->writes || move->says_yes) writers.insert(calls.size());
       calls.push_back({m->callable, operands, move->throws, !m->invariant.empty(), move->says_yes,
-                       move->writes});
+                       move->is_known_to_write});
+      has_just_written = move->writes;
     }
     std::ranges::transform(move->kept, std::back_inserter(kept), operand);
     held = std::move(kept);

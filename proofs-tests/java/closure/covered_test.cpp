@@ -83,6 +83,7 @@ const std::vector<Case> kCases = {
     {"RemovalByIteratorOfJdk", "private final List<T> seen = new LinkedList<>(); private boolean has; public void see(T t) { if (!has) has = seen.add(t); } public Iterator<T> m() { return seen.iterator(); } public T first() { return has ? seen.get(0) : null; }", 10, "iterator.remove();"},
     {"Growth", with_growth("n"), 0, kClosed},
     {"WrongGrowth", with_growth("n - 1"), 10, "s.hash()"},
+    {"WriteBeyondTheLargestBound", "private Cell<T> spare; public void m(T t) { push(t); if (size > 20) spare = top; } public int n() { return 7 / (spare == null ? 1 : 0); }", 10, "s.n()"},
     {"LeastCapacity", "private int[] a = {0}; public void m(int n) { if (n > 8) a = new int[n]; } public int first() { return a[0]; }", 0, "or the least possible"},
     {"PartialClaim", kView, 5, "No sequence of these 3 of 4 members fails up to 5 S.Cell objects"},
     {"OptionToCopy", kView, 5, "add --exclude m\n"},

@@ -64,8 +64,8 @@ bool may_run(const callers::Call& call, const programs::Entry& entry) {
 
 bool is_in_setup(const programs::Entry& entry, const calls::Sequence& sequence) {
   return std::ranges::any_of(sequence.calls, [&](const callers::Call& call) {
-    return call.statement < sequence.statements.size() && sequence.statements[call.statement].role == drivers::Role::setup &&
-           may_run(call, entry);
+    return call.statement < sequence.statements.size() &&
+           sequence.statements[call.statement].role == drivers::Role::setup && may_run(call, entry);
   });
 }
 
@@ -265,7 +265,8 @@ class PooledComparison {
   }
 
   [[nodiscard]] bool counts(const DifferingCalls& found) const {
-    return counts_as_built({found.sequence, found.calls, found.observer}, versions_, settings_, before_.api);
+    return counts_as_built({found.sequence, found.calls, found.observer}, versions_, settings_,
+                           before_.api);
   }
 
   void examine(const CalledSubject& method, const std::vector<DifferingCalls>& suspects,
@@ -280,7 +281,7 @@ class PooledComparison {
       // Shortening may have removed the test of an iterator.
       if (least && !counts(*least)) least = both.stable(suspect.sequence);
       if (least && counts(*least) &&
-(least->sequence.entry == method.entry || is_in_setup(method.entry, least->sequence)))
+          (least->sequence.entry == method.entry || is_in_setup(method.entry, least->sequence)))
         found_.by_subject[method.subject] = {
             least->difference,
             {method.entry.owner, calls::asserting(least->sequence, least->before, before_.api,
