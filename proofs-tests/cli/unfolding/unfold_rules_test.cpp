@@ -286,6 +286,17 @@ TEST(UnfoldSeparate, AFieldThatIsNoParentTellsNothingApart) {
   EXPECT_EQ(keeps_of(unlinked + on_two(write), {"--k", "7"}).exit_code, 10);
 }
 
+/// Its colour tells the parameter from the root's child, and only a parent could tell it from the grandchild.
+TEST(UnfoldSeparate, AnObjectThatIsNotTheRootMayLieBelowIt) {
+  const std::string methods = R"((bool striped [Node n] [bool red]
+      ((n = null) or (and ((n $ red) = red) ((n $ up) = null) ((n $ size) = 0) (this @ striped (n $ left) (not red)))))
+    (bool valid (this @ striped (this $ root) false))
+    (int test [Node p]
+      (if (and (p != null) (p != (this $ root)) (not (p $ red)) ((p $ up) = null)) (p $ size := 1) else 0)))";
+  EXPECT_EQ(keeps_of(methods, {"--k", "2"}).exit_code, 0);
+  EXPECT_EQ(keeps_of(methods, {"--k", "3"}).exit_code, 10);
+}
+
 TEST(UnfoldMatch, ABoundMayWidenButNotNarrow) {
   const auto moved = [](const std::string& step) {
     return keeps_of(kOrdered + on_two("(if (and ((r $ right) = null) ((r $ key) < 99) (((l $ key) "
