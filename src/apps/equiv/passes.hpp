@@ -2,8 +2,8 @@
 // The passes of `equiv`, in their order. CONTRIBUTING.md has the worth of each.
 //
 // Opening the versions finds the bodies in lockstep. Outward::all (edits/outward.cpp) then runs the walks, the pools, the search of
-// built states, the edited methods with the lemmas, the hints, the proofs by callees, the other callers, the call sequences, and
-// the test of the proofs by lockstep. The ledger and the audit come last.
+// built states, the edited methods with the lemmas, the hints, the proofs by callees, the other callers, the call sequences,
+// the test of the proofs by lockstep, and the chosen pairs. The ledger and the audit come last.
 // One pair (PairBounds::best in bounds.cpp) gets the lowest bounds, the given bounds, the fixed lengths and the higher bounds, and
 // then the sampled inputs.
 #pragma once

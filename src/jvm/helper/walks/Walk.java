@@ -8,7 +8,7 @@ import java.util.List;
 /** Draws the calls of one walk while it runs: on an instance of a class, and on the objects that the calls return. */
 final class Walk {
   static final int CALLS = 60;
-  private static final int CALLS_OF_LONG_WALK = 30, HELD = 4, WATCHED = 12, LONGEST_BURST = 20;
+  private static final int CALLS_OF_LONG_WALK = 30, HELD = 4, WATCHED = 12, LONGEST_BURST = 20, STEPS_OF_ITERATION = 16;
 
   static final class Held {
     Term call;
@@ -60,7 +60,18 @@ final class Walk {
       // Single calls would add and remove about equally often, and leave a structure small.
       int times = c.writes && domain.below(calls.size() < HELD ? 2 : 8) == 0 ? 2 + domain.below(1 + domain.below(LONGEST_BURST)) : 1;
       while (times > 0 && make(typed(operands.call(c, isStatic ? null : on.call.result(), 0)))) times--;
+      if (aim.liberty == Liberty.ITERATION && !isStatic && run.result instanceof Iterator && !held.isEmpty()) iterate(on, held.get(held.size() - 1));
       operands.observe();
+    }
+  }
+
+  /** Uses a new iterator, and replaces elements of its source meanwhile. Any other call on the source would end its use. */
+  private void iterate(Held source, Held iterator) {
+    List<Members.Callable> replacing = new ArrayList<>(source.members);
+    replacing.removeIf(c -> !aim.wish.iterators.replacing.contains(c.name));
+    for (int n = 0; n < STEPS_OF_ITERATION && !replacing.isEmpty() && !iterator.members.isEmpty(); n++) {
+      Held on = domain.below(4) == 0 ? source : iterator;
+      make(operands.call(domain.pick(on == source ? replacing : on.members), on.call.result(), 0));
     }
   }
 
