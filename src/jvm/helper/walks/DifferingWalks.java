@@ -107,7 +107,7 @@ class DifferingWalks extends Walks {
   @Override
   boolean goesOn(List<Term> calls, Run run) {
     Term call = calls.get(calls.size() - 1);
-    if (run.thrown != null && !Probes.isExhausted()) noteObstacle(run.thrown);
+    if ((run.thrown != null || run.unlinked != null) && !Probes.isExhausted()) noteObstacle(run.thrown != null ? run.thrown : run.unlinked);
     Branches.resume();
     Value outcome = second.step(call);
     Branches.end();

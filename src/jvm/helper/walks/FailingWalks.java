@@ -125,7 +125,7 @@ final class FailingWalks extends Walks {
     while (!keys.isEmpty()) {
       String key = keys.remove(0);
       List<Term> least = Shrinking.least(failing.remove(0), walk -> needed(walk, version.begin(), key));
-      if (least == null || !examined.add(key) || least.size() < SHORTEST) continue;
+      if (least == null || !examined.add(key) || least.size() < SHORTEST && least.stream().noneMatch(t -> t.kind == Term.Kind.CHAIN)) continue;
       Run alone = version.fresh().begin();
       alone.fuel = Trial.LONG_FUEL;
       if (needed(least, alone, key) == least.size()) keep(least, alone, least.size() - 1, Set.of(), new Trial(alone.thrown));

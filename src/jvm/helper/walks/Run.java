@@ -34,6 +34,8 @@ final class Run {
   /** Of the latest call. */
   Object result;
   Throwable thrown;
+  /** A class of the call itself could not be loaded or initialized. */
+  LinkageError unlinked;
   /** The iterations of the latest loop that have returned. */
   int index;
   /** A loop or a long argument may have built more than state() reads. */
@@ -74,7 +76,7 @@ final class Run {
 
   Value step(Term call) {
     Value outcome = VOID;
-    result = thrown = null;
+    result = thrown = unlinked = null;
     Probes.beginRun(fuel * (1 + call.times / CALLS_OF_FUEL));
     try {
       result = call.isLoop() ? loop(call) : cast(evaluate(call), call.value.text);
@@ -87,6 +89,7 @@ final class Run {
       outcome = thrown instanceof StackOverflowError ? ENDLESS : isFatal ? VOID : new Value(THROWN, 0, name);
     } catch (ReflectiveOperationException | RuntimeException | LinkageError impossible) {
       result = null;
+      if (impossible instanceof LinkageError e) unlinked = e;
     }
     if (Probes.isExhausted()) outcome = ENDLESS;
     // No test can expect an exception of a loop. A single call after a shorter one shows it.

@@ -30,6 +30,7 @@ final class Shrinking {
     for (int before = Integer.MAX_VALUE; search.best.size() < before; ) {
       before = search.best.size();
       search.deleteCalls();
+      search.joinLoops();
       search.simplifyOperands();
     }
     search.renumberKeys();
@@ -50,6 +51,19 @@ final class Shrinking {
     for (Term call : best)
       if (call.isCall() && call.callable.hasReceiver() && call.callable.result.raw == call.callable.owner.raw)
         take(Term.replaced(best, t -> t.kind == Term.Kind.RESULT && t.number() == call.number(), call.operands.get(0)));
+  }
+
+  /** A loop may make the other calls of its member too. */
+  private void joinLoops() {
+    for (int loop = 0; loop < best.size(); loop++)
+      for (int other = 0; loop < best.size() && other < best.size() - 1; other++) {
+        Term into = best.get(loop), call = best.get(other);
+        if (other == loop || !into.isLoop() || !into.isCall() || !call.isCall() || !call.name.equals(into.name)) continue;
+        List<Term> joined = new ArrayList<>(best);
+        joined.set(loop, into.repeated(into.times + call.times));
+        joined.remove(other);
+        if (take(Term.replaced(joined, t -> t.kind == Term.Kind.RESULT && t.number() == call.number(), call.operands.get(0)))) return;
+      }
   }
 
   /** The calls that use a deleted result go too. */
