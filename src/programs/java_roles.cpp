@@ -85,7 +85,7 @@ class RoleFinder {
     if (m.role == syntax::Method::Role::wrapper || is_initializer(m))
       add_written_statics(m.body, is_initializer(m) && owner == "java/lang/System");
     const std::string name = lower::source_member(program_, m.name);
-    if (m.kind == syntax::Method::Kind::of_class &&
+    if (m.is_library && m.kind == syntax::Method::Kind::of_class &&
         lower::role_by_name(m.name) == lower::MethodRole::constant)
       roles_.printers.insert(id);
     if (is_printer(m, owner, name)) roles_.printers.insert(id);

@@ -297,6 +297,50 @@ TEST(UnfoldSeparate, AnObjectThatIsNotTheRootMayLieBelowIt) {
   EXPECT_EQ(keeps_of(methods, {"--k", "3"}).exit_code, 10);
 }
 
+TEST(UnfoldSeparate, AnElementOfAnyArrayMayLieInside) {
+  const auto writing = [](const std::string& parameters, const std::string& other,
+                          const std::string& element, const std::string& write) {
+    const ScratchFile file(tree_with(
+        kOrdered +
+        fmt::format("(int test {} (if (and (a != null) ((a $ length) = 1) ((a at 0) != null) {})"
+                    " (var Node p := {} in (if (p = null) 0 else {})) else 0))",
+                    parameters, other, element, write)));
+    return heapsum(unfolded({"check", file.name(), "--entry", "test", "--keeps", "--k", "3",
+                             "--accept", "k,unwind,arrays", "--induction", "off"}))
+        .exit_code;
+  };
+  const std::string two = "[(array Item) a] [(array Node) b]",
+                    has_one = "(b != null) ((b $ length) = 1)";
+  EXPECT_EQ(writing(two, has_one, "(b at 0)", "(p $ key := 0)"), 10);
+  EXPECT_EQ(writing(two, has_one, "(b at 0)", "(p $ size := 0)"), 0);
+  const std::string nested = "[(array (array Node)) a]", has_row = "(((a at 0) $ length) = 1)";
+  EXPECT_EQ(writing(nested, has_row, "((a at 0) at 0)", "(p $ key := 0)"), 10);
+  EXPECT_EQ(writing(nested, has_row, "((a at 0) at 0)", "(p $ size := 0)"), 0);
+}
+
+TEST(UnfoldRecheck, TheChangedHeapMayHaveWhatNoInputHas) {
+  const auto keeps = [](const std::string& test, const std::string& write) {
+    const ScratchFile file(fmt::format(
+        R"((((class Base () ()) (class Rolls extends Base :stream ([int v]) ())
+      (class Node ([Node left] [Object any] [bool seen :ghost]) ())
+      (class Tree ([Node root] [Rolls rolls])
+        ((bool fine [Node n] ((n = null) or ({} and (this @ fine (n $ left)))))
+         (bool valid (this @ fine (this $ root)))
+         (bool test (var Node r := (this $ root) in (if (r = null) false else (begin {} true)))))))
+      (Tree test)))",
+        test, write));
+    return heapsum(unfolded(
+        {"check", file.name(), "--entry", "test", "--keeps", "--k", "2", "--accept", "k,unwind"}));
+  };
+  const std::string no_base = "(not ((n $ any) instanceof Base))";
+  EXPECT_EQ(keeps(no_base, "(r $ any := (this $ rolls))").exit_code, 10);
+  EXPECT_EQ(keeps(no_base, "(r $ any := r)").exit_code, 0);
+  const ToolRun ghost =
+      keeps("((not (n $ seen)) or (((n $ left) $ any) = null))", "(r $ seen := true)");
+  EXPECT_EQ(ghost.exit_code, 10);
+  EXPECT_TRUE(says(ghost, "reads the ghost field seen")) << ghost.out;
+}
+
 TEST(UnfoldMatch, ABoundMayWidenButNotNarrow) {
   const auto moved = [](const std::string& step) {
     return keeps_of(kOrdered + on_two("(if (and ((r $ right) = null) ((r $ key) < 99) (((l $ key) "

@@ -88,6 +88,14 @@ TEST_F(UnfoldedJava, AStaticSentinelIsNamedAsTheReason) {
   EXPECT_TRUE(ends(keeps(ending, "root.key = -1;", 2), 10, "reads the static field NIL"));
 }
 
+TEST_F(UnfoldedJava, AMethodWithTheNameOfAGeneratedOneIsEvaluated) {
+  const std::string named = R"(static boolean constant$1(int k) { return k < 0; }
+    boolean ok(N n) { return n == null || !constant$1(n.key) && ok(n.left); })";
+  const ToolRun run = keeps(named, "root.key = -1;", 20);
+  EXPECT_TRUE(ends(run, 10, "invariant failure"));
+  EXPECT_FALSE(says(run, "heapsum was wrong")) << run.out;
+}
+
 TEST_F(UnfoldedJava, AStreamOfTheUserMayBeNull) {
   const std::string logging = R"(static java.io.PrintStream log = System.out;
     boolean ok(N n) { if (n == null) return true; if (n.key < 0) log.println("-"); return ok(n.left); })";

@@ -52,7 +52,11 @@ class Evaluator {
   class Activation {
    public:
     Activation(Evaluator& e, MethodId m)
-        : e_(e), caller_(e.state_), jumps_(std::exchange(e.jumps_, {})), pass_(e.pass_) {
+        : e_(e),
+          caller_(e.state_),
+          jumps_(std::exchange(e.jumps_, {})),
+          pass_(e.pass_),
+          is_in_library_(std::exchange(e.is_in_library_, e.program_[m].is_library)) {
       if (!e.program_[m].is_library || !e.pass_) e.pass_ = m;
       e.state_.locals.assign(e.program_[m].locals, std::nullopt);
     }
@@ -60,6 +64,7 @@ class Evaluator {
       e_.state_ = caller_;
       e_.jumps_.swap(jumps_);
       e_.pass_ = pass_;
+      e_.is_in_library_ = is_in_library_;
     }
     Activation(const Activation&) = delete;
     Activation& operator=(const Activation&) = delete;
@@ -69,6 +74,7 @@ class Evaluator {
     State caller_;
     Jumps jumps_;
     std::optional<MethodId> pass_;
+    bool is_in_library_;
   };
 
   [[noreturn]] void refuse(std::string reason) const {
@@ -278,7 +284,9 @@ class Evaluator {
 
   Expr of(const syntax::While&) {
     const ExprId loop = at_;
-    run_loop(*loop_at({loop, 0}));
+    const std::optional<RecursionId> planned = loop_at({loop, 0});
+    if (!planned) refuse("has a loop that no input reaches");
+    run_loop(*planned);
     land({loop, 1});
     return logic_.no;
   }
@@ -383,6 +391,9 @@ class Evaluator {
     const syntax::ClassId of = e.of_class ? *program_.statics : type_of(e.object).of;
     const syntax::Field& declared = syntax::field(program_, of, e.slot);
     if (syntax::has_length(program_, of)) refuse("reads an array or a string");
+    // The plan is made for the input, on which the code behind a ghost field is dead.
+    if (declared.is_ghost && !is_in_library_)
+      refuse(fmt::format("reads the ghost field {}", e.field));
     if (declared.is_sole ||
         (type_of(at_).kind == syntax::Type::Kind::object && program_[type_of(at_).of].is_stream))
       refuse(fmt::format("reads the field {}, which holds no alias", e.field));
@@ -541,6 +552,7 @@ class Evaluator {
   std::optional<Expr> root_;
   ExprId at_{};
   std::optional<MethodId> pass_;  // the innermost method of the user
+  bool is_in_library_ = false;
   unsigned depth_ = 0, steps_ = 0, iterations_ = 0;
 };
 

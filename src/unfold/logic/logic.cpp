@@ -58,6 +58,7 @@ void Logic::find_classes_of_input() {
 
 /// A class that is never a new object of the declared type may still be there as an alias.
 bool Logic::may_be_input(ClassId of, ClassId declared) const {
+  if (program[of].is_stream) return of == declared;
   return of == declared || of_input_.contains(of) ||
          std::ranges::count(program[declared].concrete, of) > 0;
 }
@@ -187,13 +188,14 @@ z3::func_decl Logic::fresh_function(const std::vector<z3::sort>& domain, const z
                            domain.data(), range);
 }
 
+bool Logic::is_covariant(ClassId of) const {
+  return syntax::is_array(program, of) && syntax::element_type(program, of).is_reference();
+}
+
 const Field& Logic::field(ClassId of, syntax::FieldSlot slot) {
   const syntax::Field& declared = syntax::field(program, of, slot);
   ClassId owner = semantics::deferred::declaring_class(program, of, slot);
   // Arrays of references may be aliases across classes, so they share their fields.
-  const auto is_covariant = [&](ClassId c) {
-    return syntax::is_array(program, c) && syntax::element_type(program, c).is_reference();
-  };
   if (is_covariant(of))
     for (owner = ClassId(0U); !is_covariant(owner);) owner = ClassId(owner.index() + 1);
   const Field*& known = by_slot_[{owner, slot}];
@@ -231,6 +233,17 @@ Expr Logic::is_input(const Expr& value, syntax::Type type) {
   return any(cases);
 }
 
+Expr Logic::holds_input(const Field& f, const Expr& holder) {
+  const Expr value = content(f, holder);
+  if (!is_covariant(f.owner) || !f.type.is_reference()) return is_input(value, f.type);
+  Exprs by_class;
+  for (std::size_t i = 0; i < program.classes.size(); ++i)
+    if (const ClassId of(i); is_covariant(of))
+      by_class.push_back(implies(has_tag(holder, of, Origin::input),
+                                 is_input(value, syntax::element_type(program, of))));
+  return all(by_class);
+}
+
 Expr Logic::has_type(const Expr& value, syntax::Type type) {
   if (type.kind != syntax::Type::Kind::object) return is_input(value, type);
   return either(same(value, null), is_of(value, subclasses(type.of)));
@@ -259,8 +272,7 @@ const std::vector<ClassId>& Logic::subclasses(ClassId of) {
     const bool has_objects = program[c].kind == syntax::Class::Kind::concrete ||
                              syntax::is_array(program, c) ||
                              (program.has_this() && c == program.entry_owner);
-    if (has_objects && (c == of || !program[c].is_stream) && syntax::is_subclass(program, c, of))
-      known->second.push_back(c);
+    if (has_objects && syntax::is_subclass(program, c, of)) known->second.push_back(c);
   }
   return known->second;
 }

@@ -104,6 +104,8 @@ class Logic {
 
   // Objects.
 
+  /// True for an array of references. All these share their fields, whose `type` is then that of only one of them.
+  [[nodiscard]] bool is_covariant(syntax::ClassId of) const;
   const Field& field(syntax::ClassId of, syntax::FieldSlot slot);
   [[nodiscard]] const std::deque<Field>& fields() const { return fields_; }
   /// Returns null unless the term is the content of a field.
@@ -112,6 +114,8 @@ class Logic {
   [[nodiscard]] Expr content(const Field& f, const Expr& holder) const;
   /// States that the input may hold the value in a field or parameter of the type.
   Expr is_input(const Expr& value, syntax::Type type);
+  /// The same for the content of a field. The class of an array decides the type of its elements.
+  Expr holds_input(const Field& f, const Expr& holder);
   /// The same for a value that the method may have stored.
   Expr has_type(const Expr& value, syntax::Type type);
   /// States that the value has no class for which `is_usual` is false. That holds of all values in a call on the input.

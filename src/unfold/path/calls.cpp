@@ -18,7 +18,7 @@ Expr Calls::read(const Field& f, const Expr& holder) {
   const Expr content = logic_.content(f, holder);
   if (f.is_ghost || !facts_.note(is_read_, content)) return content;
   facts_.append(reads_, content);
-  facts_.add(logic_.is_input(content, f.type));
+  facts_.add(logic_.holds_input(f, holder));
   if (f.is_link && facts_.note(entered_, holder)) facts_.add(claim(holder, 0));
   return content;
 }

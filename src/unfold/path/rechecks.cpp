@@ -62,8 +62,11 @@ Hooks Rechecks::hooks(const ChangedHeap& heap, const Recheck* caller, Endings& e
       .read = [this, &heap](const Field& f, const Expr& holder) { return read(heap, f, holder); },
       .call = wait,
       .fail =
-          [this, &endings](const Site& site, const Expr& guard) {
-            endings.push_back({guard, logic_.number(ending_of(site))});
+          [this, caller, &endings](const Site& site, const Expr& guard) {
+            // Only the listed errors get paths. Any other must still keep the call from passing.
+            const Frames* frames = caller != nullptr ? frames_() : nullptr;
+            const bool is_listed = frames == nullptr || frames->sites().contains(site);
+            endings.push_back({guard, logic_.number(is_listed ? ending_of(site) : kMayNotEnd)});
           },
       .is_object = [this](const Expr& e) { return calls_.is_object(e); }};
 }
