@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "unfolding.hpp"
 
+#include <algorithm>
+#include <set>
+
 #include <fmt/format.h>
 
 #include <heapsum/report/describe.hpp>
@@ -29,6 +32,24 @@ Result<unfold::Plan, std::string> plan_for(const Task& task) {
                              at.line == 0 ? "" : " at " + report::shown(at))};
 }
 
+/// A reference has a class that is never new there only as an alias of an object that was read. The trace lacks the objects that
+/// the invariant has read, so their classes must be admitted as new.
+void admit_objects_of_invariant(Unfolded& unfolded) {
+  syntax::Program& body = unfolded.body;
+  std::set<syntax::ClassId> read;
+  for (const auto& [owner, slot] : unfolded.plan.fields)
+    if (const syntax::Type type =
+            syntax::field(body, syntax::ClassId(owner), syntax::FieldSlot(slot)).type.resolved;
+        type.kind == syntax::Type::Kind::object)
+      read.insert(body[type.of].concrete.begin(), body[type.of].concrete.end());
+  for (const syntax::ClassId of : read)
+    for (std::size_t above = 0; above < body.classes.size(); ++above)
+      if (std::vector<syntax::ClassId>& concrete = body.classes[above].concrete;
+          !body[of].is_stream && syntax::is_subclass(body, of, syntax::ClassId(above)) &&
+          std::ranges::count(concrete, of) == 0)
+        concrete.push_back(of);
+}
+
 }  // namespace
 
 Task with_unfolding(Task task) {
@@ -45,6 +66,7 @@ Task with_unfolding(Task task) {
     Unfolded unfolded{syntax::without_assumptions(task.program()), std::move(plan).value()};
     for (const syntax::MethodId m : unfolded.plan.invariants)
       unfolded.body.methods[m.index()].is_folded = true;
+    admit_objects_of_invariant(unfolded);
     task.unfolded = std::make_shared<const Unfolded>(std::move(unfolded));
     return task;
   }

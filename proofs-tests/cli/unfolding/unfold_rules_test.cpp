@@ -341,6 +341,48 @@ TEST(UnfoldRecheck, TheChangedHeapMayHaveWhatNoInputHas) {
   EXPECT_TRUE(says(ghost, "reads the ghost field seen")) << ghost.out;
 }
 
+TEST(UnfoldWake, AFieldMayHoldAnObjectThatOnlyTheInvariantHasRead) {
+  const auto keeps = [](const std::string& node, const std::string& write) {
+    const ScratchFile file(fmt::format(
+        R"((((class Node :never-as (Object) ([int key] [int size] [Node left]) ())
+      (class Tree ([Node root] [Object last])
+        ((bool fine [Node n] ((n = null) or (((n $ key) >= 0) and (this @ fine (n $ left)))))
+         (bool valid (this @ fine (this $ root)))
+         (int test (var Object o := (this $ last) in
+           (if (and (o != null) ((this $ root) != null) (o = {0})) (var Node r := {0} in {1}) else 0))))))
+      (Tree test)))",
+        node, write));
+    return heapsum(unfolded({"check", file.name(), "--entry", "test", "--keeps", "--k", "2",
+                             "--accept", "k,unwind"}))
+        .exit_code;
+  };
+  for (const char* node : {"(this $ root)", "((this $ root) $ left)"}) {
+    EXPECT_EQ(keeps(node, "(r $ key := -1)"), 10) << node;
+    EXPECT_EQ(keeps(node, "(r $ size := -1)"), 0) << node;
+  }
+}
+
+TEST(UnfoldRecheck, NoGhostFieldHidesAFault) {
+  const auto keeps = [](const std::string& body) {
+    const ScratchFile file(fmt::format(
+        R"((((class Rolls :stream ([int v]) ())
+      (class Node ([int key] [Node left] [Node link] [bool seen :ghost] [Rolls g :ghost]) ())
+      (class Tree ([Node root] [Rolls rolls])
+        ((bool fine :library [Node n]
+           ((n = null) or (and ((n $ key) >= 0) ((not (n $ seen)) or ((n $ link) != n)) (this @ fine (n $ left)))))
+         (bool valid (this @ fine (this $ root)))
+         (bool test [Node p] (var Node r := (this $ root) in (if ((r = null) or (p = null)) false else (begin {} true)))))))
+      (Tree test)))",
+        body));
+    return heapsum(unfolded({"check", file.name(), "--entry", "test", "--keeps", "--k", "2",
+                             "--accept", "k,unwind", "--induction", "off"}))
+        .exit_code;
+  };
+  EXPECT_EQ(keeps("(p $ g := (this $ rolls)) (if ((r $ g) = null) (r $ key := -1) else 0)"), 10);
+  EXPECT_EQ(keeps("(p $ g := (this $ rolls))"), 0);
+  EXPECT_EQ(keeps("(r := (new Node)) (r $ seen := true) (r $ link := r) (this $ root := r)"), 5);
+}
+
 TEST(UnfoldMatch, ABoundMayWidenButNotNarrow) {
   const auto moved = [](const std::string& step) {
     return keeps_of(kOrdered + on_two("(if (and ((r $ right) = null) ((r $ key) < 99) (((l $ key) "

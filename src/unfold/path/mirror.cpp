@@ -110,7 +110,7 @@ Expr Mirror::read(const guard::Place& place) {
     facts_.add(
         logic_.implies(logic_.negated(logic_.same(value, logic_.null)), holder_(value) == holder));
   if (f.type.kind == syntax::Type::Kind::object && logic_.program[f.type.of].is_stream &&
-      !logic_.is_covariant(f.owner))
+      !f.is_ghost && !logic_.is_covariant(f.owner))
     facts_.add(logic_.negated(logic_.same(value, logic_.null)));
   for (auto w = writes.rbegin(); w != writes.rend(); ++w)
     value = logic_.choose(logic_.same(holder, heap_.writes[*w - 1].holder),

@@ -7,6 +7,11 @@
 namespace heapsum::unfold {
 
 Expr Rechecks::read(const ChangedHeap& heap, const Field& f, const Expr& holder) {
+  // The trace has the contents of a new object only for the fields of the plan.
+  if (std::ranges::none_of(logic_.plan.fields, [&](const guard::FieldName& planned) {
+        return planned.owner == f.owner.value && planned.slot == f.slot.value;
+      }))
+    throw Misfit{"reads a field that it reads on no input"};
   const auto is_of_input = [&](const Expr& e) {
     return logic_.field_of(e) != nullptr || is(e, logic_.self);
   };
