@@ -7,6 +7,11 @@
 namespace heapsum::unfold {
 
 Expr Rechecks::read(const ChangedHeap& heap, const Field& f, const Expr& holder) {
+  // The trace has the contents of a new object only for the fields of the plan.
+  if (std::ranges::none_of(logic_.plan.fields, [&](const guard::FieldName& planned) {
+        return planned.owner == f.owner.value && planned.slot == f.slot.value;
+      }))
+    throw Misfit{"reads a field that it reads on no input"};
   const auto is_of_input = [&](const Expr& e) {
     return logic_.field_of(e) != nullptr || is(e, logic_.self);
   };
@@ -62,8 +67,11 @@ Hooks Rechecks::hooks(const ChangedHeap& heap, const Recheck* caller, Endings& e
       .read = [this, &heap](const Field& f, const Expr& holder) { return read(heap, f, holder); },
       .call = wait,
       .fail =
-          [this, &endings](const Site& site, const Expr& guard) {
-            endings.push_back({guard, logic_.number(ending_of(site))});
+          [this, caller, &endings](const Site& site, const Expr& guard) {
+            // Only the listed errors get paths. Any other must still keep the call from passing.
+            const Frames* frames = caller != nullptr ? frames_() : nullptr;
+            const bool is_listed = frames == nullptr || frames->sites().contains(site);
+            endings.push_back({guard, logic_.number(is_listed ? ending_of(site) : kMayNotEnd)});
           },
       .is_object = [this](const Expr& e) { return calls_.is_object(e); }};
 }
