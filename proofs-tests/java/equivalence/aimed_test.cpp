@@ -119,7 +119,7 @@ TEST_F(Aimed, APersistentStructureGrowsPastAConstant) {
 
 TEST_F(Aimed, ScanGrowsAPersistentStructure) {
   write("Chain", kChain, "2");
-  EXPECT_TRUE(ends(run("scan old/Chain.java"), 10, "chain2 = chain2.with("));
+  EXPECT_TRUE(ends(run("scan old/Chain.java"), 10, "i < 91; i++) chain2"));
 }
 
 TEST_F(Aimed, TestsGrowAPersistentStructure) {

@@ -31,6 +31,11 @@ final class Domain {
     }
   }
 
+  /** A value that the program has computed may be among these. */
+  boolean admits(Value value) {
+    return !isOrdinary || (value.kind == 'L' ? !value.text.isEmpty() : value.bits >= 0 && value.bits < LARGE);
+  }
+
   int below(int limit) {
     return random.nextInt(limit);
   }

@@ -58,7 +58,7 @@ final class Operands {
     Probes.runAside(() -> {
       for (Object element : Contents.of(list, Walk.CALLS).elements()) {
         Value value = Observation.plain(element);
-        if ("IJCL".indexOf(value.kind) >= 0 && !passed.contains(value.toString())) offered.add(value);
+        if ("IJCL".indexOf(value.kind) >= 0 && domain.admits(value) && !passed.contains(value.toString())) offered.add(value);
       }
     });
   }
