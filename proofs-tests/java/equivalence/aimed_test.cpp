@@ -190,7 +190,7 @@ TEST_F(Aimed, TheReportNamesTheEditedLinesThatNoCallRan) {
 })";
   write("Gate", unproved, "1", "2");
   EXPECT_TRUE(ends(compare(), 5, "to run 1 of 1 edited lines: Gate.java:7."));
-  write("Gate", unproved, "1; state %= 4", "1; state %= 5");
+  write("Gate", unproved, "1; state &= 3", "1; state &= 2");
   EXPECT_TRUE(ends(compare(), 5, "Calls on a JVM ran each edited line."));
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "careless.hpp"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include <heapsum/callers/judge.hpp>
@@ -33,17 +35,9 @@ Excuse excuse_for(Liberty liberty) {
   return {"who passes null", "the fact non-null-arguments"};
 }
 
-}  // namespace
-
-CarelessWalks walk_carelessly(const PassedPair& pair, VersionPools& pools,
-                              const cage::Patience& patience) {
-  CarelessWalks all;
-  if (!pools.open(pair.versions, pair.settings.trust)) return all;
+void add_walks(jvm::WalkWish wish, const PassedPair& pair, VersionPools& pools,
+               const cage::Patience& patience, CarelessWalks& all) {
   callers::Api& api = pools.before->api;
-  Settings careful = pair.settings;
-  careful.has_built_inputs = true;
-  jvm::WalkWish wish = aimed_walks(pair.versions, careful, api, pair.of);
-  wish.is_careless = true;
   wish.work = kWorkOfCarelessWalks;
   pools.before->pool.turn_to(pair.of);
   for (; wish.work > 0; wish.aim = jvm::WalkWish::Aim::as_before) {
@@ -63,6 +57,27 @@ CarelessWalks walk_carelessly(const PassedPair& pair, VersionPools& pools,
     }
     if (found.walks.empty() || !all.have_run || all.differences.contains(Liberty::none)) break;
   }
+}
+
+/// The first walks begin at the rows of methods, and a class whose versions cannot be merged has none.
+bool has_had_walks(const PassedPair& pair) {
+  return std::ranges::any_of(pair.versions.subjects, [&](const Subject& s) {
+    return s.method && classfile::top_level(s.method->owner) == classfile::top_level(pair.of);
+  });
+}
+
+}  // namespace
+
+CarelessWalks walk_carelessly(const PassedPair& pair, VersionPools& pools,
+                              const cage::Patience& patience) {
+  CarelessWalks all;
+  if (!pools.open(pair.versions, pair.settings.trust)) return all;
+  Settings careful = pair.settings;
+  careful.has_built_inputs = true;
+  jvm::WalkWish wish = aimed_walks(pair.versions, careful, pools.before->api, pair.of);
+  if (!has_had_walks(pair)) add_walks(wish, pair, pools, patience, all);
+  wish.is_careless = true;
+  if (all.differences.empty()) add_walks(wish, pair, pools, patience, all);
   all.have_run &= !patience.is_expired();
   return all;
 }
