@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include <heapsum/cage/temporary_folder.hpp>
+#include <heapsum/callers/entries.hpp>
 
 #include <heapsum/calls/solved.hpp>
 
@@ -14,22 +15,41 @@ using drivers::DriverWish;
 using drivers::Values;
 using programs::Entry;
 
+namespace {
+
+/// Returns the supertypes that are not public, and have a method that runs on the class without a bridge in it. Such a call
+/// would meet no goal.
+std::set<std::string> hidden_supertypes(callers::Api& api, const std::string& of_class) {
+  std::set<std::string> all;
+  const classfile::ClassFile* c = api.find(of_class);
+  if (c == nullptr) return all;
+  for (const callers::Entry& entry : callers::entries_of(api, *c))
+    if (entry.role == callers::Entry::Role::inherited && entry.method->code &&
+        entry.method->flags.is_public() && !callers::is_public(*entry.owner) &&
+        callers::declared_method(*c, entry.signature()) == nullptr)
+      all.emplace(entry.owner->name);
+  return all;
+}
+
+}  // namespace
+
 std::string goal_of(const Entry& entry) { return entry.owner + "." + entry.method; }
 
 std::vector<Entry> entries_of(callers::Api& api, const std::string& of_class) {
   std::vector<Entry> all;
-  const std::string package = callers::package_of(of_class);
-  for (const classfile::ClassFile* c : api.nest(of_class)) {
-    std::set<std::string> seen;
-    for (const auto& [owner, m] : api.methods(*c)) {
-      const std::string method = std::string(m->name).append(m->descriptor);
-      const bool is_member = owner == c || (!m->flags.is_static() && m->name != "<init>");
-      if (seen.insert(method).second && is_member && m->code && api.is_named(c->name, package) &&
-          api.is_open(*owner, *m, package))
-        all.push_back({std::string(c->name), method});
-    }
-  }
+  for (const classfile::ClassFile* c : api.nest(of_class))
+    for (const callers::Entry& entry : callers::entries_of(api, *c))
+      if (entry.role != callers::Entry::Role::helper && entry.method->code)
+        all.push_back({std::string(c->name), entry.signature()});
   return all;
+}
+
+Sequence sequence_of(Entry entry, DriverWish wish, const drivers::Driver& driver) {
+  return {.entry = std::move(entry),
+          .wish = std::move(wish),
+          .driver = driver,
+          .statements = driver.statements(driver.given),
+          .calls = driver.calls(driver.given)};
 }
 
 Pool::Pool(callers::Api& api, const programs::JavaPlace& place, jvm::Trust trust)
@@ -47,6 +67,9 @@ void Pool::turn_to(const std::string& of_class) {
   sequences_.clear();
   alternatives_.clear();
   goals_.clear();
+  const std::set<std::string> hidden = hidden_supertypes(api_, class_);
+  fuzzer_.measure_also(hidden);
+  other_.measure_also(hidden);
   fuzzer_.reset(place_.class_path, class_);
 }
 
@@ -137,8 +160,7 @@ task::Work Pool::solve(DriverWish wish, task::Work work, const cage::Patience& p
 std::optional<Sequence> Pool::sequence_of(const DriverWish& wish) const {
   const auto driver = drivers_.make(wish);
   if (!driver) return {};
-  return Sequence{
-      {wish.owner, wish.method}, wish, driver.value(), driver.value().statements(wish.given)};
+  return calls::sequence_of({wish.owner, wish.method}, wish, driver.value());
 }
 
 /// Each pair of outcomes gets a few sequences, so that a frequent difference hides no other. So do the runs that only leave other

@@ -20,8 +20,9 @@ class Failures {
   using Moves = std::vector<const Move*>;
   /// Completes the cause. Returns nothing if the label makes it a suspected bug.
   std::optional<Blame> add(report::Cause& cause, const Moves& moves, const Surface& surface);
+  /// `stores_element` says whether the earlier moves do.
   void add_refusal(const report::Cause& cause, callers::Refusal ground, const Moves& moves,
-                   const Surface& surface);
+                   const Surface& surface, const std::function<bool()>& stores_element);
   void add_endless(const Moves& moves, const Surface& surface);
   /// The last move calls an invariant.
   void add_broken(const Moves& moves, const Surface& surface);
@@ -42,12 +43,16 @@ class Failures {
     std::size_t states = 0, last_state = 0;  // in which it was seen
   };
 
-  struct Refused {
-    Site site{};
-    std::vector<drivers::TracedCall> calls{};  // the first that were found
+  struct Example {
+    std::vector<drivers::TracedCall> calls{};
+    bool follows_store = false;
   };
+  /// Forgotten facts may make the shortest sequence infeasible, so a refusal has several.
+  using Refused = std::map<std::size_t, Example>;  // by the number of moves
 
-  std::string shown_calls(const Refused& refused);
+  /// Returns the shortest sequence that runs, with its calls as text.
+  std::pair<const Example*, std::string> shown(const Refused& refused, const Site& site);
+  std::optional<std::string> with_values(const Example& example, const Site& site);
   void note(Reached found, const Moves& moves, const Surface& surface);
   [[nodiscard]] bool is_wanted(const classfile::Method* method) const {
     return request_.methods.empty() || request_.methods.contains(method);
@@ -59,9 +64,9 @@ class Failures {
   const Request& request_;
   std::set<Site> open_, refusals_{};
   std::vector<Tried> all_{};
-  std::map<std::tuple<Site, Calls, bool, std::vector<std::size_t>>, Blame> blames_{};
-  std::map<std::tuple<std::string, std::string, callers::Refusal>, Refused>
-      refused_{};  // by exception and method
+  std::map<std::tuple<Site, Calls, bool, bool, std::vector<std::size_t>>, Blame> blames_{};
+  std::map<std::tuple<Site, std::string, callers::Refusal>, Refused>
+      refused_{};  // the string is the called method
   task::Work work_ = 0;
   bool has_bug_ = false;
 };
