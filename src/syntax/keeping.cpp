@@ -64,6 +64,7 @@ void keep_invariants(Program& program) {
   wrapper->local_names.push_back(name);
   const Expr call = program[at];
   std::vector<ExprId> steps;
+  steps.reserve(program.assumptions.size() + 1);
   // Every wrapper has the parameters of the entry, so each assumption means the same in the innermost one.
   for (const ExprId assumption : program.assumptions)
     steps.push_back(assertion_of(program, assumption));

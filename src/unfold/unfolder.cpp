@@ -227,7 +227,7 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
   }
 
   /// The order of the queries depends on the test alone, since a path without any valid input refutes both sides.
-  std::optional<std::size_t> refuted_side(Session& s, Formula f) {
+  std::optional<std::size_t> refuted_side(Session& s, Formula f) const {
     const Expr test = s.mirror.image(f);
     const bool is_negated = kind_of(test) == Z3_OP_NOT;
     const Expr plain = is_negated ? s.logic.negated(test) : test;

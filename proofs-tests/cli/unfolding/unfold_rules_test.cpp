@@ -139,7 +139,7 @@ TEST(UnfoldUnfold, EachOperatorIsThatOfTheMachineOnConstantsAndOnFields) {
   for (const std::string op : {"+", "-", "*", "/", "%", "&", "|", "^", "<<", ">>", ">>>"}) {
     std::string sum = "0";
     const auto add = [&](const std::string& a, const std::string& b) {
-      sum = "((" + sum + " * 3) + (this @ apply " + a + " " + b + "))";
+      sum = fmt::format("(({} * 3) + (this @ apply {} {}))", sum, a, b);
     };
     for (const std::string& a : numbers)
       for (const std::string& b : numbers) add(a, b);

@@ -2,6 +2,7 @@
 #include "lazy_levels.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 namespace heapsum::diff {
 namespace {
@@ -100,9 +101,9 @@ void LazyLevels::step(State& s, std::vector<State>& waiting) {
   std::vector<Config> forks;
   (is_of_method ? desk_.machine() : unbounded_).step(s.config, forks);
   note_decisions(s);
-  for (auto fork = forks.rbegin(); fork != forks.rend(); ++fork) {
+  for (Config& fork : forks | std::views::reverse) {
     State& other = waiting.emplace_back(s);
-    other.config = std::move(*fork);
+    other.config = std::move(fork);
     note_decisions(other);
   }
 }

@@ -113,6 +113,7 @@ class LoopFinder {
       std::ranges::set_intersection(reached(next), reached(before),
                                     std::inserter(loop.blocks, loop.blocks.end()));
       std::vector<ExprId> bodies;
+      bodies.reserve(loop.blocks.size());
       for (const std::uint32_t i : loop.blocks) bodies.push_back(e.blocks[i].body);
       if (!bodies.empty()) all.push_back(recursion_of(std::move(loop), bodies));
     }

@@ -2,6 +2,7 @@
 #include "lemmas/existence.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 namespace heapsum::unfold {
 namespace {
@@ -50,8 +51,27 @@ Existence::Pattern& Existence::pattern_of(const Kind& kind) {
   return pattern;
 }
 
+Existence::Condition Existence::instance_of(const Pattern& pattern,
+                                            const std::vector<const Call*>& match, Calls& calls) {
+  Rewriter instance(logic_, calls.reader());
+  std::uint32_t levels = kMostLevelsOfLemma;
+  for (std::size_t i = 0; i < match.size(); ++i) {
+    levels = std::min(levels, calls.levels_left(*match[i]));
+    instance.put(pattern.calls[i].arguments, match[i]->arguments);
+    instance.put(pattern.calls[i].results, match[i]->results);
+    for (std::size_t a = 0; a < match[i]->arguments.size(); ++a)
+      if (calls.is_object(match[i]->arguments[a]))
+        instance.put(logic_.same(pattern.calls[i].arguments[a], logic_.null), logic_.no);
+  }
+  std::array<Exprs, 2> cases;
+  for (const Lemma& lemma : pattern.lemmas)
+    if (lemma.levels <= levels) cases[lemma.sets_links ? 1 : 0].push_back(instance(lemma.formula));
+  return {logic_.any(cases[0]), logic_.any(cases[1])};
+}
+
 Existence::Condition Existence::of(const Subtree& subtree, Calls& calls) {
   std::vector<const Call*> waiting;
+  waiting.reserve(subtree.calls.size());
   for (const std::size_t i : subtree.calls) waiting.push_back(&calls.all()[i]);
   std::ranges::stable_sort(waiting, {}, &Call::recursion);
   Exprs as_it_is, with_new_links;
@@ -64,22 +84,9 @@ Existence::Condition Existence::of(const Subtree& subtree, Calls& calls) {
       for (const Call* call : waiting)
         if (std::ranges::count(match, call) == 0)
           others_are_dead.push_back(logic_.negated(call->guard));
-      Rewriter instance(logic_, calls.reader());
-      std::uint32_t levels = kMostLevelsOfLemma;
-      for (std::size_t i = 0; i < match.size(); ++i) {
-        levels = std::min(levels, calls.levels_left(*match[i]));
-        instance.put(pattern.calls[i].arguments, match[i]->arguments);
-        instance.put(pattern.calls[i].results, match[i]->results);
-        for (std::size_t a = 0; a < match[i]->arguments.size(); ++a)
-          if (calls.is_object(match[i]->arguments[a]))
-            instance.put(logic_.same(pattern.calls[i].arguments[a], logic_.null), logic_.no);
-      }
-      std::array<Exprs, 2> cases;
-      for (const Lemma& lemma : pattern.lemmas)
-        if (lemma.levels <= levels)
-          cases[lemma.sets_links ? 1 : 0].push_back(instance(lemma.formula));
-      as_it_is.push_back(logic_.both(logic_.all(others_are_dead), logic_.any(cases[0])));
-      with_new_links.push_back(logic_.both(logic_.all(others_are_dead), logic_.any(cases[1])));
+      const Condition exists = instance_of(pattern, match, calls);
+      as_it_is.push_back(logic_.both(logic_.all(others_are_dead), exists.as_it_is));
+      with_new_links.push_back(logic_.both(logic_.all(others_are_dead), exists.with_new_links));
     }
   }
   return {logic_.any(as_it_is), logic_.any(with_new_links)};
@@ -163,6 +170,7 @@ class Existence::Lesson {
     for (std::vector<Level::Call>& child : children) {
       std::ranges::stable_sort(child, {}, &Level::Call::recursion);
       std::vector<Level::Call> values;
+      values.reserve(child.size());
       for (const Level::Call& call : child) values.push_back(values_of(call, value));
       const Lemma& lemma = lemma_for(values, levels - 1);
       Rewriter instance(logic_);
@@ -198,8 +206,7 @@ void Existence::learn(const z3::model& model, const Calls& calls,
   if (pause_ > 0) return --pause_, void();
   const std::uint64_t before = count_;
   Lesson lesson(*this, model, calls);
-  for (auto subtree = unfolded.rbegin(); subtree != unfolded.rend(); ++subtree)
-    lesson.explain(**subtree);
+  for (const Subtree* subtree : unfolded | std::views::reverse) lesson.explain(*subtree);
   // Some invariants have no lemmas, such as that of a list with a tail. The attempts then become rare.
   fruitless_ = count_ == before ? fruitless_ + 1 : 0;
   pause_ = fruitless_ / 4;

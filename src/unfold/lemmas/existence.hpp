@@ -45,6 +45,8 @@ class Existence {
   class Lesson;
 
   Pattern& pattern_of(const Kind& kind);
+  Condition instance_of(const Pattern& pattern, const std::vector<const Call*>& match,
+                        Calls& calls);
 
   Logic& logic_;
   Expr root_;

@@ -2,6 +2,7 @@
 #include "lemmas/footprints.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 namespace heapsum::unfold {
 
@@ -156,10 +157,10 @@ Expr Footprints::excludes(const Level::Call& call, const Expr& object, std::uint
     while (chain.size() <= steps)
       chain.push_back(read_through(logic_, read, *parent, chain.back()));
     Expr leaves = logic_.no;
-    for (auto e = chain.rbegin(); e != chain.rend(); ++e)
-      leaves = logic_.either(
-          logic_.same(*e, logic_.null),
-          logic_.both(logic_.negated(logic_.same(*e, root_of(logic_, call))), leaves));
+    for (const Expr& e : chain | std::views::reverse)
+      leaves =
+          logic_.either(logic_.same(e, logic_.null),
+                        logic_.both(logic_.negated(logic_.same(e, root_of(logic_, call))), leaves));
     reasons.push_back(leaves);
   }
   return logic_.both(is_valid(logic_, call.recursion, call.results), logic_.any(reasons));

@@ -159,7 +159,6 @@ void Frames::find_inputs() {
 
 /// A weaker relation gives the callers a stronger hypothesis, so their proofs stay valid.
 void Frames::derive(Results results) {
-  using enum Relation;
   std::deque<Step> steps;
   for (RecursionId id = 0; id < frames_.size(); ++id) steps.emplace_back(*this, id);
   const auto lemma_of = [&](RecursionId id) -> Lemma& {
@@ -172,15 +171,21 @@ void Frames::derive(Results results) {
   // A caller may widen only what its callees can.
   for (std::size_t round = 0; round < std::min<std::size_t>(frames_.size(), 2); ++round)
     for (RecursionId id = 0; id < frames_.size(); ++id)
-      for (std::size_t i = 0; lemma_of(id).is_proved && i < frames_[id].inputs.size(); ++i) {
-        Relation& relation = lemma_of(id).relations[i];
-        if (relation != equal) continue;
-        const bool is_reference = logic_.is_reference(frames_[id].inputs[i]);
-        for (const Relation weaker : is_reference
-                                         ? std::vector{free, may_vanish, null_alike, outside, equal}
-                                         : std::vector{free, at_most, at_least, equal})
-          if (relation = weaker; weaker == equal || steps[id].proves(results)) break;
-      }
+      if (lemma_of(id).is_proved) weaken(id, steps[id], results);
+}
+
+/// Gives each input the weakest relation with which the lemma is still proved.
+void Frames::weaken(RecursionId id, Step& step, Results results) {
+  using enum Relation;
+  for (std::size_t i = 0; i < frames_[id].inputs.size(); ++i) {
+    Relation& relation = frames_[id].lemmas[static_cast<std::size_t>(results)].relations[i];
+    if (relation != equal) continue;
+    const bool is_reference = logic_.is_reference(frames_[id].inputs[i]);
+    for (const Relation weaker : is_reference
+                                     ? std::vector{free, may_vanish, null_alike, outside, equal}
+                                     : std::vector{free, at_most, at_least, equal})
+      if (relation = weaker; weaker == equal || step.proves(results)) break;
+  }
 }
 
 syntax::Type Frames::type_of(RecursionId id, const Expr& input) const {

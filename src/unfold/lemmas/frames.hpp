@@ -55,6 +55,7 @@ class Frames {
 
   void find_inputs();
   void derive(Results results);
+  void weaken(RecursionId id, Step& step, Results results);
   [[nodiscard]] syntax::Type type_of(RecursionId id, const Expr& input) const;
   Expr related(const Level::Call& old, const Exprs& arguments, const Heaps& heaps, Results results);
 

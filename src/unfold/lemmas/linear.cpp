@@ -39,9 +39,10 @@ Sum Sum::plus(const Sum& other, Wide factor) const {
   checked(factor, kLargestFactor);
   Sum all = *this;
   all.constant = checked(constant + factor * other.constant, kLargestValue);
-  for (const auto& [variable, own] : other.factors)
-    if (checked(all.factors[variable] += factor * own, kLargestFactor) == 0)
-      all.factors.erase(variable);
+  for (const auto& [variable, own] : other.factors) {
+    all.factors[variable] += factor * own;
+    if (checked(all.factors[variable], kLargestFactor) == 0) all.factors.erase(variable);
+  }
   return all;
 }
 

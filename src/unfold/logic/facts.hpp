@@ -36,9 +36,9 @@ class Facts {
   }
   /// Appends an element until the current scope ends.
   template <typename List, typename Value>
-  auto& append(List& list, Value value) {
+  auto& append(List& list, Value&& value) {
     on_pop([&list] { list.pop_back(); });
-    return list.emplace_back(std::move(value));
+    return list.emplace_back(std::forward<Value>(value));
   }
 
   /// A core has only those assumptions that are boolean constants.

@@ -13,7 +13,7 @@ using Origin = guard::Kind::Origin;
 
 Exprs operands_of(const Expr& e) {
   Exprs all;
-  for (unsigned i = 0, n = e.num_args(); i < n; ++i) all.push_back(e.arg(i));
+  for (unsigned i = 0, n = e.num_args(); i < n; ++i) all.emplace_back(e.arg(i));
   return all;
 }
 

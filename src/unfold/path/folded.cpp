@@ -110,7 +110,7 @@ class TermPrinter {
 
   std::string result_of(const Call& call, const Expr& result) {
     const Recursion& recursion = logic_.plan.recursions[call.recursion];
-    const std::string of_call =
+    std::string of_call =
         fmt::format("{}({}, ...)", name_of(call), part(call.arguments[recursion.root]));
     for (std::size_t i = 1; i < call.results.size(); ++i)
       if (is(call.results[i], result))

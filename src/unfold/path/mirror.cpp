@@ -2,6 +2,7 @@
 #include "path/mirror.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include <heapsum/semantics/input_heap.hpp>
 
@@ -112,9 +113,9 @@ Expr Mirror::read(const guard::Place& place) {
   if (f.type.kind == syntax::Type::Kind::object && logic_.program[f.type.of].is_stream &&
       !f.is_ghost && !logic_.is_covariant(f.owner))
     facts_.add(logic_.negated(logic_.same(value, logic_.null)));
-  for (auto w = writes.rbegin(); w != writes.rend(); ++w)
-    value = logic_.choose(logic_.same(holder, heap_.writes[*w - 1].holder),
-                          heap_.writes[*w - 1].value, value);
+  for (const guard::WriteId w : writes | std::views::reverse)
+    value = logic_.choose(logic_.same(holder, heap_.writes[w - 1].holder),
+                          heap_.writes[w - 1].value, value);
   if (view_.terms[place.base].form == Term::Form::select)
     value = logic_.choose(logic_.same(holder, logic_.null), logic_.default_of(f.type), value);
   return value;
