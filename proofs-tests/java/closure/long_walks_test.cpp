@@ -117,7 +117,7 @@ constexpr const char* kAdd = "public void add(T x) { a.add(x); }";
 
 const std::vector<Case> kPairs = {
     {"RingThatDoesNotWrap", kRing, kWraps, "head++", 10, "for (int i = 0; i < 4", "--inputs built"},
-    {"RingWithOtherSupertypes", "implements @; }\nprivate final int[] a = new int[48]; private int at;", "Cloneable { public void put(int x) { a[at] = x; at = (at + 1) % a.length", "Cloneable, RandomAccess { public void put(int x) { a[at] = x; at++", 10, "for (int i = 0; i < 4", "--inputs built"},
+    {"RingWithOtherSupertypes", "implements @; }\nprivate final int[] a = new int[100]; private int at;", "Cloneable { public void put(int x) { a[at] = x; at = (at + 1) % a.length", "Cloneable, RandomAccess { public void put(int x) { a[at] = x; at++", 10, "i < 100; i++) s.put(", "--inputs built"},
     {"RingThatWraps", kRing, kWraps, "head = (head + a.length + 1) % a.length", 0, kAlike, "--inputs built", kNote},
     {"BufferGrowsOnce", kBuffer, "while", "if", 10, "s.addAll(", "--inputs built"},
     {"LostCopyOfListeners", kBus, "new ArrayList<>(all)", "all", 0, "excludes that caller by the fact lawful-callbacks", "--inputs built"},
