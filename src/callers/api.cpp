@@ -263,12 +263,16 @@ std::vector<std::pair<const ClassFile*, const Method*>> Api::methods(const Class
 }
 
 std::vector<const ClassFile*> Api::nest(const std::string& name) {
-  std::vector<const ClassFile*> all;
-  if (const ClassFile* c = find(name)) all.push_back(c);
+  if (const auto known = nests_.find(name); known != nests_.end()) return known->second;
+  const ClassFile* outer = find(name);
+  if (outer == nullptr) return {};
+  std::vector<const ClassFile*>& all = nests_[name] = {outer};
+  std::set<const ClassFile*> seen{outer};
+  const std::string prefix = name + "$";
   for (std::size_t n = 0; n < all.size(); ++n)
     for (const classfile::InnerClass& nested : all[n]->inner_classes)
-      if (const ClassFile* c = nested.inner.starts_with(name + "$") ? find(nested.inner) : nullptr;
-          c != nullptr && std::ranges::count(all, c) == 0)
+      if (const ClassFile* c = nested.inner.starts_with(prefix) ? find(nested.inner) : nullptr;
+          c != nullptr && seen.insert(c).second)
         all.push_back(c);
   return all;
 }

@@ -45,7 +45,8 @@ std::vector<Obstacle> omissions(const Surface& surface, const Evidence& found,
     const std::string shown =
         Member{{{m.owner->name, {}, {}}, {}}, {}, m.owner->file, m.method}.shown();
     const bool is_named =
-        surface.helpers().contains(shown) || surface.excludes(m.owner->name, m.method->name) ||
+        surface.helpers().contains(shown) ||
+        surface.excludes(m.owner->name, m.method->name, m.method->descriptor) ||
         surface.encapsulated().contains(shown) ||
         (surface.is_node(m.owner->name) && !m.method->flags.is_static() &&
          !surface.held().contains(m.owner->name)) ||

@@ -26,6 +26,22 @@ bool is_operation(const syntax::Node& node) {
                    Assert, Arithmetic, Compare, Equal>(node);
 }
 
+/// Returns the overload of that name from which the method was lowered; null if its line and its parameters do not tell.
+const classfile::Method* declared_at(World& world, const syntax::Method& lowered,
+                                     std::string_view name, std::uint32_t line) {
+  const classfile::ClassFile* c = world.surface().api().find(world.facts(lowered.owner).name);
+  if (c == nullptr) return nullptr;
+  std::vector<const classfile::Method*> all;
+  for (const classfile::Method& m : c->methods)
+    if (m.name == name && m.code && !m.flags.is_synthetic()) all.push_back(&m);
+  if (all.size() > 1)
+    std::erase_if(all, [&](const classfile::Method* m) {
+      return m->type->parameters.size() != lowered.parameters.size() ||
+             std::ranges::count(m->code->line_numbers, line, &classfile::LineNumber::line) == 0;
+    });
+  return all.size() == 1 ? all[0] : nullptr;
+}
+
 }  // namespace
 
 std::vector<ExprId> returning_parts(const syntax::Program& program, ExprId at) {
@@ -55,6 +71,7 @@ void CodeCoverage::add(const Run& run, ExprId at) {
   has_run_[at.index()] = true;
   const auto* call = std::get_if<PopTo>(run.config.kont.newest_where(
       [](const semantics::Frame& k) { return std::holds_alternative<PopTo>(k); }));
+  if (call != nullptr && !world_.facts(program[call->callee].owner).is_jdks) ++progress_;
   const bool is_test = is_one_of<syntax::If>(program[at].node);
   if (call != nullptr && (is_test || is_operation(program[at].node)))
     (is_test ? tests_ : lines_)
@@ -73,11 +90,25 @@ bool CodeCoverage::is_new_write(const Run& run, ExprId at) {
 }
 
 void CodeCoverage::settle(const Run& run) {
+  if (has_unseen_write(run)) ++progress_;
   for (const ExprId at : run.new_writes) is_settled_[at.index()] = true;
 }
 
-bool CodeCoverage::has_unseen_writes() const {
-  return std::ranges::any_of(dropped_, [&](ExprId at) { return !is_settled_[at.index()]; });
+void CodeCoverage::drop(const Run& run, Call call) {
+  for (const ExprId at : run.new_writes)
+    if (Call& known = dropped_.try_emplace(at, call).first->second; call.size < known.size)
+      known = call;
+}
+
+std::vector<CodeCoverage::Call> CodeCoverage::unseen_writes() const {
+  std::vector<Call> all;
+  for (const auto& [at, call] : dropped_)
+    if (!is_settled_[at.index()]) all.push_back(call);
+  return all;
+}
+
+bool CodeCoverage::has_unseen_write(const Run& run) const {
+  return std::ranges::any_of(run.new_writes, [&](ExprId at) { return !is_settled_[at.index()]; });
 }
 
 void CodeCoverage::forget_runs() {
@@ -193,10 +224,12 @@ std::vector<Obstacle> CodeCoverage::unreached(std::set<std::string>* excluded) c
         without_twins(fmt::format("{}.{}", drivers::short_name(owner), method));
     std::string_view version;
     if (world_.surface().is_pair()) version = is_twin(owner) ? "the new " : "the old ";
-    if (!world_.surface().excludes(owner, method))
-      all.push_back(
-          {Rule::only_size_cuts, fmt::format("line {} in {}{}", world_.line_of(*at), version, name),
-           "has code that never ran", nullptr, is_constructor ? fmt::format("'{}'", name) : name});
+    const classfile::Method* declared = declared_at(world_, m, method, world_.line_of(*at));
+    if (!world_.surface().excludes(owner, method, declared ? declared->descriptor : ""))
+      all.push_back({Rule::only_size_cuts,
+                     fmt::format("line {} in {}{}", world_.line_of(*at), version, name),
+                     "has code that never ran", nullptr,
+                     declared != nullptr ? world_.surface().pattern_of(owner, *declared) : name});
     else if (excluded != nullptr)
       excluded->insert(name);
   }

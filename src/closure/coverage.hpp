@@ -21,10 +21,18 @@ class CodeCoverage {
   bool is_new_write(const Run& run, ExprId at);
   /// The run has led to such a state.
   void settle(const Run& run);
+  /// A call of the member in a state of this size.
+  struct Call {
+    const Member* member;
+    std::uint32_t size;
+  };
   /// The state after the run is too large.
-  void drop(const Run& run) { dropped_.insert(run.new_writes.begin(), run.new_writes.end()); }
-  /// Some write has led only to such states, so no call has seen what it did.
-  [[nodiscard]] bool has_unseen_writes() const;
+  void drop(const Run& run, Call call);
+  /// Returns the smallest call of each write that has led only to such states, so that no call has seen what it did.
+  [[nodiscard]] std::vector<Call> unseen_writes() const;
+  [[nodiscard]] bool has_unseen_write(const Run& run) const;
+  /// The number grows whenever code of the program runs for the first time, or a write is seen.
+  [[nodiscard]] std::size_t progress() const { return progress_; }
   /// The code of an excluded member need not run in full.
   void watch(bool is_on) { is_watching_ = is_on; }
   /// The search starts again, and the code has to run in its new states.
@@ -46,7 +54,8 @@ class CodeCoverage {
 
   World& world_;
   std::vector<bool> has_run_{}, is_settled_{};  // by expression
-  std::set<ExprId> dropped_{};
+  std::map<ExprId, Call> dropped_{};
+  std::size_t progress_ = 0;
   std::set<syntax::MethodId> entered_{};
   std::set<Line> lines_{}, tests_{};
   std::map<syntax::MethodId, bool> watched_{};  // whether it ran in a call with bounded operands

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/base/shell_word.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/closure/twins.hpp>
 #include <heapsum/drivers/sequence_driver.hpp>
@@ -89,6 +90,15 @@ std::string counts_text(const std::set<std::string>& counters) {
              : fmt::format(", and counts within ±2^30 in {}", fmt::join(counters, " and "));
 }
 
+std::string handles_text(std::uint32_t with_handles, std::uint32_t nodes) {
+  return with_handles >= nodes
+             ? ""
+             : fmt::format(
+                   " While the caller keeps an iterator, a node or a second instance, the bound "
+                   "on size is {}.",
+                   with_handles);
+}
+
 /// Overloads share their name, and a long list gives way to its length.
 std::string covered_text(const Evidence& found) {
   constexpr std::size_t kMostNames = 8;
@@ -99,14 +109,15 @@ std::string covered_text(const Evidence& found) {
     names.insert(name.starts_with("new ") ? name : name.substr(name.rfind('.') + 1));
   }
   return fmt::format(
-      "No sequence of these {} of {} members {}{}{}{}: {}.", part.members.size(), found.members,
+      "No sequence of these {} of {} members {}{}{}{}: {}.{}", part.members.size(), found.members,
       found.is_of_pair ? "differs" : "fails",
       part.nodes == 1 ? " up to one object of each class and one element in an array"
       : part.nodes < kNodes || !part.bounded.empty()
           ? fmt::format(" up to {} {}", part.nodes, bounded_objects(part.bounded))
           : "",
       further_bounds(part.bounds), counts_text(part.counters),
-      names.size() > kMostNames ? "-v lists them" : fmt::format("{}", fmt::join(names, ", ")));
+      names.size() > kMostNames ? "-v lists them" : fmt::format("{}", fmt::join(names, ", ")),
+      handles_text(part.with_handles, part.nodes));
 }
 
 std::string closed_text(const Evidence& found, std::size_t failures) {
@@ -180,12 +191,12 @@ std::vector<Obstacle> Evidence::doubts(const classfile::Method* method) const {
 
 std::string Evidence::claim(const std::string& method) const {
   return fmt::format(
-      "No sequence of public calls {}{}{}{}{}{}{}.{}{}", is_of_pair ? "differs" : "fails",
+      "No sequence of public calls {}{}{}{}{}{}{}.{}{}{}", is_of_pair ? "differs" : "fails",
       method.empty() ? "" : " in " + method,
       method.empty() && !excluded.empty() ? " outside the excluded members" : "",
       invariants.empty() ? "" : fmt::format(" or breaks {}", fmt::join(invariants, " or ")),
       bounded.empty() ? "" : fmt::format(" up to {} {}", nodes, bounded_objects(bounded)),
-      further_bounds(bounds), counts_text(counters),
+      further_bounds(bounds), counts_text(counters), handles_text(with_handles, nodes),
       refused.empty() ? "" : " Some calls are refused.",
       unfollowed.empty()
           ? ""
@@ -194,7 +205,7 @@ std::string Evidence::claim(const std::string& method) const {
 }
 
 report::StateSearch Evidence::summary(const std::vector<Obstacle>& open) const {
-  report::StateSearch all{classfile::java_name(owner), nodes, states};
+  report::StateSearch all{classfile::java_name(owner), std::min(nodes, with_handles), states};
   if (open.empty()) return all;
   all.unmet = open[0].rule;
   std::set<std::string> patterns = is_stopped ? costly : std::set<std::string>();
@@ -211,10 +222,12 @@ report::StateSearch Evidence::summary(const std::vector<Obstacle>& open) const {
   if (covered.members.empty()) return all;
   all.covered = {{covered.members.begin(), covered.members.end()},
                  members,
-                 covered.nodes,
+                 std::min(covered.nodes, covered.with_handles),
                  covered_text(*this)};
-  if (without_pattern <= (is_stopped ? 1U : 0U))
-    all.to_exclude.assign(patterns.begin(), patterns.end());
+  // A pass without a way to build or to fill the class would say nothing.
+  if (without_pattern <= (is_stopped ? 1U : 0U) && !std::ranges::includes(patterns, builders) &&
+      !std::ranges::includes(patterns, fillers))
+    std::ranges::transform(patterns, std::back_inserter(all.to_exclude), shell_word);
   return all;
 }
 

@@ -9,19 +9,25 @@ const Frontier::Found* Frontier::add(State state, const Move& by) {
   const auto may_hide = [](const Move& a, const Move& b) {
     return a.conduct <= b.conduct && (a.is_plain || !b.is_plain);
   };
+  // A state with handles stands for one without them only where it surely gets its turn.
   for (const std::size_t n : alike)
-    if (state.facts.implies(found_[n].facts) && may_hide(found_[n].by, by)) return nullptr;
+    if (state.facts.implies(found_[n].facts) && may_hide(found_[n].by, by) &&
+        (found_[n].has_handles == state.has_handles || state.size <= scope_.with_handles))
+      return nullptr;
   std::erase_if(alike, [&](std::size_t n) {
     Found& old = found_[n];
-    if (!old.facts.implies(state.facts) || !may_hide(by, old.by)) return false;
-    waiting_.erase({old.rank(), n});
-    plain_.erase({old.size, n});
+    if (!old.facts.implies(state.facts) || !may_hide(by, old.by) ||
+        (old.has_handles != state.has_handles && state.size > kNodesWithHandles))
+      return false;
+    (is_within(old, scope_) ? waiting_.due : waiting_.later).erase({old.rank(), n});
+    (is_within(old, scope_) ? plain_.due : plain_.later).erase({old.size, n});
     old.is_covered = true;
     return true;
   });
   alike.push_back(found_.size());
   found_.push_back({&form, std::move(state.facts), state.size, by,
-                    state.further_held + (by.conduct != Conduct::ordinary ? 1 : 0)});
+                    state.further_held + (by.conduct != Conduct::ordinary ? 1 : 0),
+                    state.has_handles});
   reopen(alike.back());
   return &found_.back();
 }
@@ -29,30 +35,58 @@ const Frontier::Found* Frontier::add(State state, const Move& by) {
 std::optional<Frontier::Turn> Frontier::next(HeadStart of_plain) {
   constexpr std::uint32_t kSmallRank = 2;
   using enum Turn::Members;
-  if (has_careless_ && !careless_turns_.empty()) {
+  if (scope_.has_careless && !careless_turns_.empty()) {
     const std::size_t state = careless_turns_.back();
     careless_turns_.pop_back();
     return Turn{state, careless};
   }
-  if (!plain_.empty() &&
-      (waiting_.empty() || of_plain == HeadStart::over_all ||
-       plain_.begin()->first <= waiting_.begin()->first ||
-       (of_plain == HeadStart::over_larger_states && waiting_.begin()->first > kSmallRank)))
-    return Turn{plain_.extract(plain_.begin()).value().second, plain};
-  if (waiting_.empty()) return {};
-  const std::size_t state = waiting_.extract(waiting_.begin()).value().second;
+  auto &plain_due = plain_.due, &due = waiting_.due;
+  if (!plain_due.empty() &&
+      (due.empty() || of_plain == HeadStart::over_all ||
+       plain_due.begin()->first <= due.begin()->first ||
+       (of_plain == HeadStart::over_larger_states && due.begin()->first > kSmallRank)))
+    return Turn{plain_due.extract(plain_due.begin()).value().second, plain};
+  if (due.empty()) return {};
+  const std::size_t state = due.extract(due.begin()).value().second;
   return Turn{state, found_[state].by.is_plain ? others : all};
 }
 
-std::optional<std::uint32_t> Frontier::least_plain() const {
-  return plain_.empty() ? std::nullopt : std::optional(plain_.begin()->first);
+std::array<std::optional<std::uint32_t>, 2> Frontier::least_plain_sizes() const {
+  std::array<std::optional<std::uint32_t>, 2> least;
+  const auto note = [&](bool has_handles, const auto& states) {
+    const auto at = std::ranges::find(
+        states, has_handles, [&](const auto& one) { return found_[one.second].has_handles; });
+    std::optional<std::uint32_t>& size = least.at(has_handles ? 1 : 0);
+    if (at != states.end()) size = std::min(size.value_or(at->first), at->first);
+  };
+  note(false, plain_.due);
+  note(true, plain_.due);
+  note(true, plain_.later);
+  return least;
 }
 
-bool Frontier::admit_careless() {
-  if (std::exchange(has_careless_, true)) return false;
-  for (std::size_t n = 0; n < found_.size(); ++n)
-    if (found_[n].by.conduct == Conduct::careless) reopen(n);
-  return true;
+bool Frontier::is_within(const Found& state, Scope scope) {
+  return (!state.has_handles || state.size <= scope.with_handles) &&
+         (scope.has_careless || state.by.conduct != Conduct::careless);
+}
+
+void Frontier::limit_to(Scope scope) {
+  scope_ = scope;
+  for (Queue* queue : {&waiting_, &plain_}) {
+    queue->later.merge(queue->due);
+    for (auto at = queue->later.begin(); at != queue->later.end();)
+      if (const auto one = at++; is_within(found_[one->second], scope))
+        queue->due.insert(queue->later.extract(one));
+  }
+}
+
+bool Frontier::waits(Scope scope) const {
+  const auto is_due = [&](const auto& one) { return is_within(found_[one.second], scope); };
+  return (scope.has_careless && !careless_turns_.empty()) ||
+         std::ranges::any_of(std::array{&waiting_, &plain_}, [&](const Queue* queue) {
+           return std::ranges::any_of(queue->due, is_due) ||
+                  std::ranges::any_of(queue->later, is_due);
+         });
 }
 
 void Frontier::owe_careless_turn(std::size_t state) {
@@ -61,9 +95,10 @@ void Frontier::owe_careless_turn(std::size_t state) {
 
 void Frontier::reopen(std::size_t state) {
   const Found& one = found_[state];
-  if (!one.is_covered && (has_careless_ || one.by.conduct != Conduct::careless))
-    waiting_.emplace(one.rank(), state);
-  if (!one.is_covered && one.by.is_plain) plain_.emplace(one.size, state);
+  if (one.is_covered) return;
+  const bool is_due = is_within(one, scope_);
+  (is_due ? waiting_.due : waiting_.later).emplace(one.rank(), state);
+  if (one.by.is_plain) (is_due ? plain_.due : plain_.later).emplace(one.size, state);
 }
 
 std::vector<const Move*> Frontier::moves_to(const Move& last) const {

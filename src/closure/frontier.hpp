@@ -2,6 +2,7 @@
 // The states that a search has found, the moves that led to them, and the order in which they are explored.
 #pragma once
 
+#include <array>
 #include <deque>
 #include <map>
 #include <set>
@@ -68,10 +69,21 @@ class Frontier {
     Move by;
 
     std::uint32_t extras;     // the held objects beside the first instance, and 1 if it is odd
+    bool has_handles;         // as in State
     bool is_covered = false;  // by a later state
 
     [[nodiscard]] std::uint32_t rank() const { return size + 3 * extras; }
   };
+
+  /// The states that get their turns. The others wait for a wider scope.
+  struct Scope {
+    std::uint32_t with_handles = kNodesWithHandles;  // the largest size of a state that has some
+    bool has_careless = false;
+  };
+  void limit_to(Scope scope);
+  [[nodiscard]] Scope scope() const { return scope_; }
+  /// A turn is due within that scope.
+  [[nodiscard]] bool waits(Scope scope) const;
 
   /// Returns null if an earlier state covers this one. The first state is the start, whose move is ignored.
   const Found* add(State state, const Move& by);
@@ -85,15 +97,13 @@ class Frontier {
   enum class HeadStart : std::uint8_t { none, over_larger_states, over_all };
   /// Takes the oldest state of the least rank. Extras multiply the states, so those without them get ahead.
   std::optional<Turn> next(HeadStart of_plain);
-  /// Returns the least size of a state that waits for its plain members.
-  [[nodiscard]] std::optional<std::uint32_t> least_plain() const;
-  /// Careless states and turns wait until this is called. Returns false if it was called before.
-  bool admit_careless();
+  [[nodiscard]] bool has_plain_turn() const { return !plain_.due.empty(); }
+  /// Returns the least sizes of the states that wait for their plain members in any scope: without handles, and with them.
+  [[nodiscard]] std::array<std::optional<std::uint32_t>, 2> least_plain_sizes() const;
   /// The state has left out a careless call.
   void owe_careless_turn(std::size_t state);
-  [[nodiscard]] bool has_admitted_careless() const { return has_careless_; }
   /// The turn that was taken last, and was not one of plain members, comes again.
-  void postpone(std::size_t state) { waiting_.emplace(found_[state].rank(), state); }
+  void postpone(std::size_t state) { waiting_.due.emplace(found_[state].rank(), state); }
   /// The state gets another turn.
   void reopen(std::size_t state);
   [[nodiscard]] const Found& operator[](std::size_t state) const { return found_[state]; }
@@ -102,12 +112,18 @@ class Frontier {
   [[nodiscard]] std::vector<const Move*> moves_to(const Move& last) const;
 
  private:
+  /// States with the numbers that order them, within the scope and outside it.
+  struct Queue {
+    std::set<std::pair<std::uint32_t, std::size_t>> due{}, later{};
+  };
+  static bool is_within(const Found& state, Scope scope);
+
   std::map<Form, std::vector<std::size_t>> by_form_{};
   std::deque<Found> found_{};
-  std::set<std::pair<std::uint32_t, std::size_t>> waiting_{};  // with their ranks
-  std::set<std::pair<std::uint32_t, std::size_t>> plain_{};    // with their sizes
+  Queue waiting_{};  // by rank
+  Queue plain_{};    // by size
   std::vector<std::size_t> careless_turns_{};
-  bool has_careless_ = false;
+  Scope scope_{};
 };
 
 /// Leaves out the calls that neither write nor return an object that a later one uses. The values are those of the operands

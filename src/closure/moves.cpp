@@ -44,7 +44,7 @@ void Search::expand(Frontier::Turn turn) {
     if (!is_due(m) || (turn.members == plain && !m.is_plain)) continue;
     for (std::vector<From>& operands : operands_.of(m, start_)) {
       // One turn of a costly member must not take the work of the plain ones.
-      if (turn.members != plain && frontier_.least_plain() &&
+      if (turn.members != plain && frontier_.has_plain_turn() &&
           head_start() == Frontier::HeadStart::over_all)
         return frontier_.postpone(state);
       Move move{state, &m, std::move(operands)};
@@ -112,7 +112,7 @@ bool Search::may_wait(const Move& move) {
 bool Search::is_in_turn(const Move& move, Frontier::Turn turn) {
   using enum Frontier::Turn::Members;
   if (turn.members == careless) return may_wait(move);
-  if (!frontier_.has_admitted_careless() && may_wait(move)) {
+  if (!frontier_.scope().has_careless && may_wait(move)) {
     if (frontier_[move.state].size < kSizeWithoutCare) frontier_.owe_careless_turn(move.state);
     return false;
   }
@@ -350,10 +350,33 @@ void Search::keep(const Run& run, const Move& move, const Held& roots, Location 
   }
 }
 
-Held Search::add(const Run& run, Move move, Held roots, Location result) {
-  roots.insert(roots.end(), start_.held.begin(), start_.held.end());
-  roots.push_back(result);
-  State state = states_.after(run, roots, bound_);
+Held Search::add(const Run& run, const Move& move, const Held& roots, Location result) {
+  Held all = roots;
+  all.insert(all.end(), start_.held.begin(), start_.held.end());
+  all.push_back(result);
+  State state = states_.after(run, all, bound_);
+  // A caller that drops its nodes goes on with one instance, up to the larger bound.
+  const bool drops_nodes = state.has_handles && state.further_held == 0 &&
+                           state.size > frontier_.scope().with_handles && state.size <= bound_;
+  Held held = add_state(run, move, std::move(state), result);
+  if (drops_nodes) add_state(run, move, states_.after(run, roots, bound_), result);
+  return held;
+}
+
+/// Such an array may double for ever although the size stays at one. A longer one is admitted only to see a new write.
+bool Search::admits_width(const Run& run, const Move& move, std::uint32_t width) {
+  if (width <= std::max(width_, kNodes)) return true;
+  if (move.conduct == Conduct::careless) return false;
+  if (width_ > 0 && !paths_.coverage().has_unseen_write(run)) {
+    has_cut_width_ = true;
+    return false;
+  }
+  width_ = width;
+  must_restart_ |= has_cut_width_;
+  return true;
+}
+
+Held Search::add_state(const Run& run, Move move, State state, Location result) {
   Held held = std::move(state.held);
   follow_iterators(run, held, result, move, state.facts);
   const Move& before = frontier_[move.state].by;
@@ -379,9 +402,12 @@ Held Search::add(const Run& run, Move move, Held roots, Location result) {
     bounded_.insert(of.name);
     found_.bounded.insert(of.is_array ? "elements in an array"
                                       : drivers::short_name(of.name) + " objects");
-    if (move.conduct != Conduct::careless) paths_.coverage().drop(run);
+    if (move.conduct != Conduct::careless)
+      paths_.coverage().drop(run, {move.member, frontier_[move.state].size});
     return held;
   }
+  if (!admits_width(run, move, state.width)) return held;
+  note_stored(move, state.form);
   paths_.coverage().settle(run);
   if (!state.flaw.empty()) {
     note_lost_state(move, {Rule::only_size_cuts, "a state", std::string(state.flaw)});

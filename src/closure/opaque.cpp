@@ -22,6 +22,23 @@ bool is_in_jdk(World& world, const Run& run) {
   return owner == world.program().entry_owner || world.facts(owner).is_jdks;
 }
 
+/// A container only passes elements on, whether it is the JDK's or the project's.
+bool is_callers_data(World& world, const ClassFacts& of) {
+  const Surface& surface = world.surface();
+  return of.is_value || !(of.is_jdks || surface.is_container(of.name) ||
+                          callers::is_linked(surface.api(), of.name));
+}
+
+/// Such a key is found by its identity, in whichever bin it is.
+bool is_keyed_by_identity(World& world, const ClassFacts& of) {
+  if (!world.surface().is_trusting() || of.is_jdks || of.is_lambda) return false;
+  const auto is_inherited = [&](std::string_view name, std::string_view descriptor) {
+    const auto place = world.surface().api().hierarchy().method(of.name, name, descriptor);
+    return place && place->owner->name == classfile::kObject;
+  };
+  return is_inherited("hashCode", "()I") && is_inherited("equals", "(Ljava/lang/Object;)Z");
+}
+
 }  // namespace
 
 bool OpaqueSteps::finish_step(Run& run, Value result) {
@@ -159,7 +176,7 @@ bool OpaqueSteps::call(Run& run, ExprId at, std::span<const Value> earlier, cons
     return look_into(run, receiver);
   refuse(run, of.is_value ? Rule::arguments_are_symbolic : Rule::every_writer_runs,
          fmt::format("calls {} on", name), receiver);
-  run.obstacle->is_out_of_scope = !of.is_jdks || of.is_value;
+  run.obstacle->is_out_of_scope = is_callers_data(world_, of);
   return true;
 }
 
@@ -214,6 +231,11 @@ bool OpaqueSteps::on_element(Run& run, ExprId at, Meaning meaning,
 bool OpaqueSteps::on_table(Run& run, Meaning meaning, Location object) {
   if (meaning == Meaning::order && has_one_bin_) return ask_for_order(run);
   if (meaning == Meaning::shuffle && has_one_bin_) return shuffle(run, object);
+  if (meaning == Meaning::bin && object.is_object() && !run.is_opaque(object) &&
+      is_keyed_by_identity(world_, class_of(run, object))) {
+    needs_one_bin_ |= !has_one_bin_;
+    return finish_step(run, NumberTerm());
+  }
   // The caller may pass that object or an equal one, which would not find it.
   if (meaning == Meaning::bin && has_one_bin_ && object.is_object() && !run.is_opaque(object) &&
       !class_of(run, object).is_value &&
@@ -330,7 +352,7 @@ bool OpaqueSteps::decide(Run& run, std::size_t a, std::size_t b,
 bool OpaqueSteps::look_into(Run& run, Location object) {
   if (!run.is_opaque(object)) return false;
   refuse(run, Rule::arguments_are_symbolic, "depends on the contents of", object);
-  run.obstacle->is_out_of_scope = !class_of(run, object).is_jdks || class_of(run, object).is_value;
+  run.obstacle->is_out_of_scope = is_callers_data(world_, class_of(run, object));
   return true;
 }
 

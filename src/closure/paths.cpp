@@ -35,6 +35,14 @@ const PopTo* initialiser_in(const syntax::Program& program, const semantics::Con
   }));
 }
 
+/// The innermost call is of a class initializer.
+bool is_in_initialiser(const syntax::Program& program, const semantics::Config& c) {
+  const PopTo* call = initialiser_in(program, c);
+  return call != nullptr &&
+         call == std::get_if<PopTo>(c.kont.newest_where(
+                     [](const semantics::Frame& k) { return std::holds_alternative<PopTo>(k); }));
+}
+
 /// The menu has no parameters, so an input is a value of the environment.
 bool has_input(const semantics::Config& c) {
   return c.inputs.ints.size() + c.inputs.bools.size() + c.inputs.references.size() > 0;
@@ -153,6 +161,14 @@ void Paths::note_expression(Run& run, ExprId at) {
     run.new_writes.push_back(at);
   if (coverage_.has(at)) return;
   const auto slot = static_field_in(program[at].node);
+  // Each use of List.of initializes the salt, but only the code that reads it depends on it.
+  const auto salt = slot ? world_.facts(*slot).salt : StaticFacts::Salt::none;
+  if (salt == StaticFacts::Salt::seed) {
+    run.config.yields(literal_of(guard::NumberType::int64, 0));
+    return;
+  }
+  if (salt == StaticFacts::Salt::order && !is_in_initialiser(program, run.config))
+    return run.give_up(Rule::arguments_are_symbolic, "depends on the order of a hash table");
   if (slot && world_.facts(*slot).can_change) coverage_.bound_all_calls();
   if (slot && world_.facts(*slot).is_exposed)
     return run.give_up(Rule::every_writer_runs,

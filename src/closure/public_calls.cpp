@@ -84,9 +84,7 @@ void Surface::describe_members() {
   };
   const auto is_handle = [&](const std::string& name) {
     return !name.empty() && !classfile::is_of_the_runtime(name) && !is_owner(name) &&
-           !api_.hierarchy().is_below(name, "java/lang/Iterable") &&
-           !api_.hierarchy().is_below(name, "java/util/Map") &&
-           !callers::is_iterator(api_.hierarchy(), name);
+           !is_container(name);
   };
   const bool has_default_constructor = std::ranges::any_of(members_, [&](const Member& m) {
     const classfile::MemberName& name = m.callable.name;
@@ -96,9 +94,10 @@ void Surface::describe_members() {
     const drivers::Callable& c = m.callable;
     const std::string& name = c.name.name;
     const std::string result = class_in(c.result);
-    m.is_excluded = excludes(c.name.owner, name) ||
-                    (!m.receiver.empty() && excludes(m.receiver, name)) ||
-                    (m.owner != nullptr && excludes(std::string(m.owner->name), name));
+    const std::string_view type = m.method != nullptr ? m.method->descriptor : "";
+    m.is_excluded = excludes(c.name.owner, name, type) ||
+                    (!m.receiver.empty() && excludes(m.receiver, name, type)) ||
+                    (m.owner != nullptr && excludes(std::string(m.owner->name), name, type));
     m.returns_no_handle = c.result.size() == 1 || is_plain_value(result);
     m.is_plain =
         !m.is_excluded && !m.is_internal && !analysis::is_among(name, "clone hashCode toString") &&
@@ -107,11 +106,6 @@ void Surface::describe_members() {
         (m.returns_no_handle || result == classfile::kObject || result == kElement ||
          (c.has_receiver() ? analysis::is_among(name, "iterator keySet") || is_handle(result)
                            : is_owner(result)));
-    const std::string shown = m.shown(), of = without_twins(drivers::short_name(c.name.owner));
-    if (name == "<init>")
-      m.pattern = fmt::format("'{}.<init>'", of);
-    else
-      m.pattern = is_owner(m.receiver) && !m.is_plain ? name : shown.substr(0, shown.find('('));
   }
 }
 

@@ -90,6 +90,7 @@ struct Run {
   std::vector<Element> elements{};
   Relations relations{};  // of the elements
   std::vector<NumberTerm> counters{};
+  std::vector<NumberTerm> uncertain{};  // the symbols in cells that may be blank
   std::uint32_t symbols = 0, symbols_of_state = 0;
   std::vector<Raise> raises{};
   World::Tables tables{};              // that the initializers have allocated in this run

@@ -13,8 +13,6 @@
 namespace heapsum::closure {
 namespace {
 
-/// Below this work, --inputs built raises the bound although all lines have run. It gives that up at twice as much.
-constexpr task::Work kCheapSearch = 400'000;
 /// A bug leaves broken states, of which there are very many.
 constexpr task::Work kWorkAfterBug = 1'500'000;
 
@@ -56,7 +54,7 @@ Evidence Search::evidence() && {
   } while (std::exchange(must_restart_, false));
   if (std::ranges::count(all.obstacles, nullptr, &Obstacle::only_for) == 0)
     std::ranges::move(omissions(surface_, all, bounded_), std::back_inserter(all.obstacles));
-  all.is_stopped = !stop_.empty();
+  add_needed_members(all);
   std::set<std::string> names;
   for (const Member& m : surface_.members())
     if (is_driven(m) && (!m.is_default || called_.contains(&m))) {
@@ -70,12 +68,12 @@ Evidence Search::evidence() && {
   return all;
 }
 
-/// Returns the evidence of the highest bound at which the search has ended without an obstacle.
 Evidence Search::explore() {
   frontier_ = {};
   at_bound_.clear();
   bound_ = kNodes;
   found_.nodes = 0;
+  found_.with_handles = kMostNodes + 1;
   found_.called.clear();
   // While only one of two equal fields was a counter, states had forgotten that they are equal.
   std::erase_if(found_.obstacles,
@@ -86,55 +84,52 @@ Evidence Search::explore() {
   for (const auto& [of, name] : shared_.counters) found_.counters.insert(name);
   called_plainly_.clear();
   differing_.clear();
-  plain_nodes_ = 0;
+  plain_sizes_ = sizes_ = {};
+  has_cut_width_ = false;
+  work_alone_ = 0;
   paths_.coverage().forget_runs();
   frontier_.add(states_.after({world_.start()}, Held(kRoots), bound_),
-                {.is_plain = request_.puts_plain_first && shared_.covered.nodes < kNodes});
-  const bool has_ended = drain();
-  note_covered(called_plainly_, plain_nodes_);
+                {.is_plain = request_.puts_plain_first && shared_.covered.with_handles < kNodes});
+  const bool has_ended = drain({});
   if (!has_ended && !stop_.empty())
     note({Rule::only_size_cuts, "some states", fmt::format("are unexplored, because {}", stop_)});
   if (is_void() && stop_.empty()) return found_;
-  Evidence ended = so_far();
-  while (request_.aim != Aim::labels && !at_bound_.empty() && !has_obstacle()) {
-    const bool has_grown = paths_.coverage().has_unseen_writes() && !shared_.failures.has_bug();
-    const bool is_needed = has_grown || has_unreached_lines();
-    if (bound_ >= kMostNodes + (has_grown ? 1 : 0) ||
-        (!is_needed && (!surface_.is_trusting() || work() > kCheapSearch)))
-      break;
-    if (!is_needed) most_work_ = std::min(most_work_, 2 * kCheapSearch);
-    ++bound_;
-    for (const std::size_t state : std::exchange(at_bound_, {})) frontier_.reopen(state);
-    if (drain() && !has_obstacle()) {
-      ended = so_far();
-      continue;
-    }
-    // The lower bound holds, but it must not hide a state that may fail or differ.
-    std::ranges::move(guards_.found(surface_).obstacles, std::back_inserter(ended.obstacles));
-    if (surface_.is_trusting())
-      std::ranges::copy_if(
-          found_.obstacles, std::back_inserter(ended.obstacles),
-          [](const Obstacle& o) { return o.rule == Rule::failures_are_confirmed; });
-    break;
-  }
-  must_restart_ = false;
-  return ended;
+  found_.is_stopped = !stop_.empty();
+  return widened(so_far());
 }
 
-bool Search::drain() {
-  do {
-    while (const auto turn = frontier_.next(head_start())) {
-      if (turn->members != Frontier::Turn::Members::plain)
-        found_.nodes =
-            std::min(std::max(found_.nodes + 1, frontier_[turn->state].rank()) - 1, bound_);
-      expand(*turn);
-      if (is_void() || !reason_to_stop().empty()) return false;
-      note_plain_progress();
+bool Search::drain(Frontier::Scope scope, std::optional<task::Work> until) {
+  frontier_.limit_to(scope);
+  const auto is_cut_off = [&] { return is_void() || !reason_to_stop().empty(); };
+  bool is_cut = false;
+  while (!is_cut) {
+    // The class stays open, so only its failures and its covered members are left to find.
+    if (has_obstacle() && frontier_.scope().with_handles < kNodes) {
+      frontier_.limit_to(scope = {kNodes});
+      until.reset();
     }
-    if (bound_ == kNodes && !has_lost_state_) note_covered(called_, bound_);
-  } while (needs_careless_states() && frontier_.admit_careless());
-  found_.nodes = bound_;
-  return true;
+    const auto turn = frontier_.next(head_start());
+    if (!turn) break;
+    const Frontier::Found& from = frontier_[turn->state];
+    if (turn->members != Frontier::Turn::Members::plain && sizes_.nodes == 0)
+      found_.nodes = std::min(std::max(found_.nodes + 1, from.rank()) - 1, bound_);
+    const task::Work before = work();
+    expand(*turn);
+    if (!from.has_handles) work_alone_ += work() - before;
+    if (!is_cut_off()) note_plain_progress();
+    is_cut = is_cut_off() || (until && work() > *until);
+  }
+  if (!is_cut) {
+    // Without a state that waits, the smaller bound leaves nothing out.
+    while (scope.with_handles < bound_ && !frontier_.waits({scope.with_handles + 1}))
+      ++scope.with_handles;
+    sizes_ = {bound_, scope.with_handles};
+    found_.nodes = bound_;
+    found_.with_handles = sizes_.with_handles;
+    if (!has_lost_state_) note_covered(called_, {kNodes, std::min(sizes_.with_handles, kNodes)});
+  }
+  note_covered(called_plainly_, plain_sizes_);
+  return !is_cut;
 }
 
 /// They only show that code which no careful call has run is not for larger states.
@@ -195,7 +190,25 @@ Evidence Search::so_far() {
                          : "never ran, because no public calls build an object for it",
            nullptr, has_too_large ? "" : m.pattern});
   std::ranges::move(obstacles_of_throws(), std::back_inserter(all.obstacles));
+  if (!shared_.failures.has_bug()) limit_to_seen_writes(all);
   return all;
+}
+
+/// No call has seen what such a write does, so the claim ends at the size at which it first happens.
+void Search::limit_to_seen_writes(Evidence& to) const {
+  std::set<const Member*> unseen;
+  for (const auto& [m, size] : paths_.coverage().unseen_writes())
+    if (m->is_excluded)
+      to.unfollowed.insert(m->shown());
+    else if (size >= kLeastClaimed)
+      to.nodes = std::min(to.nodes, size);
+    else
+      unseen.insert(m);
+  for (const Member* m : unseen)
+    to.obstacles.push_back(
+        {Rule::only_size_cuts, m->shown(),
+         fmt::format("has a write after which every state is larger than {}", bound_), nullptr,
+         m->pattern});
 }
 
 std::vector<Obstacle> Search::obstacles_of_throws() const {
@@ -231,6 +244,9 @@ void Search::add_grounds(Evidence& to) const {
   if (paths_.has_cut_lengths())
     to.bounds.insert(fmt::format("chosen array lengths up to {}{}", kChosenLength,
                                  paths_.has_raised_lengths() ? " or the least possible" : ""));
+  if (has_cut_width_)
+    to.bounds.insert(
+        fmt::format("at most {} cells in an array that is written at an unknown index", width_));
   if (!orders_.empty())
     to.bounds.insert(fmt::format("{} order as comparator", fmt::join(orders_, " or ")));
   if (!containers_.empty()) to.bounds.insert(bound_of_containers());

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// One search on one surface. search.cpp has the fixpoint and its bounds, moves.cpp the successors of a state, call_ends.cpp
-// the exceptions of its calls, covered.cpp what holds although the class is open, and differences.cpp what a pair adds.
+// One search on one surface. search.cpp has the fixpoint, bounds.cpp the steps that widen it, moves.cpp the successors of a state,
+// call_ends.cpp the exceptions of its calls, covered.cpp what holds although the class is open, and differences.cpp what a pair adds.
 #pragma once
 
 #include "failures.hpp"
@@ -34,10 +34,34 @@ class Search {
   Evidence evidence() &&;
 
  private:
+  /// The two bounds on size.
+  struct Sizes {
+    std::uint32_t nodes = 0, with_handles = 0;
+    auto operator<=>(const Sizes&) const = default;
+  };
+  struct Step {
+    enum Kind : std::uint8_t { size, handles, careless } kind;
+    enum class Aim : std::uint8_t {
+      coverage,   // some code has not run, or no call has seen a write
+      claim,      // the smaller bound catches up
+      spare_work  // the search has been cheap
+    } aim;
+  };
+  /// The work of the steps so far.
+  struct Widening {
+    task::Work of_size = 0, of_handles = 0, of_careless = 0;
+    task::Work last_of_size = 0;
+    task::Work in_vain = 0;              // on the sizes above the next
+    std::uint32_t useful_size = kNodes;  // the largest at which code has run for the first time
+  };
+  /// A claim for a smaller size would hardly be one for a state that holds an element.
+  static constexpr std::uint32_t kLeastClaimed = 2;
+
   // search.cpp
   Evidence explore();
-  /// Returns false if the search was stopped, or has to start again.
-  bool drain();
+  /// Returns false if the search was stopped, has to start again, or has reached that work.
+  bool drain(Frontier::Scope scope, std::optional<task::Work> until = {});
+  void limit_to_seen_writes(Evidence& to) const;
   [[nodiscard]] Evidence so_far();
   void add_grounds(Evidence& to) const;
   [[nodiscard]] std::string bound_of_containers() const;
@@ -59,8 +83,18 @@ class Search {
   /// Returns the obstacles that only the end of a search shows: exceptions that are refusals only if a member never returns.
   [[nodiscard]] std::vector<Obstacle> obstacles_of_throws() const;
 
+  // bounds.cpp
+  /// Returns the evidence of the widest bounds at which the search has ended without an obstacle.
+  Evidence widened(Evidence ended);
+  [[nodiscard]] std::optional<Step> next_step(const Widening& done) const;
+  /// Returns whether the step has ended.
+  bool take(Step step, Frontier::Scope scope, Widening& done);
+  void keep_failing_states(Evidence& ended) const;
+
   // covered.cpp
-  void note_covered(const std::set<const Member*>& called, std::uint32_t nodes);
+  void note_covered(const std::set<const Member*>& called, Sizes sizes);
+  void note_stored(const Move& move, const Form& after);
+  void add_needed_members(Evidence& to) const;
   void note_plain_progress();
   [[nodiscard]] Frontier::HeadStart head_start() const;
   void note_lost_state(const Move& by, Obstacle obstacle);
@@ -88,7 +122,10 @@ class Search {
   /// Adds the state with these roots, and those in which the caller also keeps a handle that they do not reach.
   void keep(const Run& run, const Move& move, const Held& roots, Location result = {});
   /// Returns the objects that the state holds.
-  Held add(const Run& run, Move move, Held roots, Location result);
+  Held add(const Run& run, const Move& move, const Held& roots, Location result);
+  Held add_state(const Run& run, Move move, State state, Location result);
+  /// The state has an array of that length with uncertain cells.
+  bool admits_width(const Run& run, const Move& move, std::uint32_t width);
   void follow_iterators(const Run& run, const Held& held, Location result, Move& move,
                         Facts& facts);
   [[nodiscard]] callers::IteratorUse use_after(const Move& move, Location handle,
@@ -116,6 +153,7 @@ class Search {
   const Surface& surface_;
   const std::size_t classes_ = shared_.held.size();
   const bool are_apart_ = surface_.keeps_objects_apart();
+  const bool has_room_for_objects_ = surface_.has_room_for_objects();
   World world_;
   Constants constants_{world_};
   States states_{world_, constants_, shared_.counters};
@@ -124,6 +162,10 @@ class Search {
   Frontier frontier_{};
   Start start_{{world_.start()}};  // of the state that is being expanded
   std::uint32_t bound_ = kNodes;
+  Sizes sizes_{};            // up to which every state has had its turn
+  std::uint32_t width_ = 0;  // the bound on State::width, once a state has exceeded kNodes
+  bool has_cut_width_ = false;
+  task::Work work_alone_ = 0;         // on the states without handles
   std::set<std::size_t> at_bound_{};  // the states with a successor beyond it
   task::Work most_work_ = request_.most_work;
   std::optional<task::Work> work_at_bug_{};
@@ -138,8 +180,8 @@ class Search {
   Guards guards_{};
   std::set<std::string> inert_{}, bounded_{}, attached_{};  // classes
   std::set<const Member*> called_{}, called_plainly_{};
-  std::uint32_t plain_nodes_ =
-      0;  // up to this size, the plain members have run in all their states
+  std::set<const Member*> building_{}, storing_{};  // an instance, an element
+  Sizes plain_sizes_{};  // up to these, the plain members have run in all their states
   bool has_lost_state_ = false, has_lost_plain_state_ = false;
   std::map<const Member*, std::pair<std::size_t, std::size_t>>
       differing_{};  // the number of states in which it may differ, and the last of them

@@ -6,6 +6,7 @@
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/semantics/breadth_first.hpp>
 
+#include "cells.hpp"
 #include "numbers.hpp"
 
 namespace heapsum::closure {
@@ -67,6 +68,10 @@ class StateWriter {
       handles.emplace_back(n, twin - reached.begin());
       state_.held.push_back(l);
     }
+    // A pair has the nodes that it has compared among its handles, and must not forget them.
+    state_.has_handles =
+        world_.surface().is_trusting() &&
+        (state_.further_held > 0 || (!handles.empty() && !world_.surface().is_pair()));
     world_.count_steps(kStepsOfCell * state_.form.size() + symbols_.size() * symbols_.size());
     if (symbols_.size() > kMostSymbols) state_.flaw = "has too many unknown values";
     if (state_.size <= bound && state_.flaw.empty())
@@ -77,6 +82,11 @@ class StateWriter {
   }
 
  private:
+  struct Loose {
+    std::uint32_t slot;
+    NumberTerm value;
+  };
+
   void add(Cell cell) { state_.form.push_back(cell); }
 
   void add_object(Location l) {
@@ -99,23 +109,72 @@ class StateWriter {
     const auto slots = static_cast<std::uint32_t>(object.fields.size());
     world_.count_steps(slots / kSlotsOfStep);
     add({.kind = Kind::object, .slot = slots, .value = object.of.value});
+    if (of.is_array && world_.surface().is_trusting()) return add_cells(object);
     for (std::uint32_t f = 0; f < slots; ++f) add_field(object, f);
-    if (of.is_array && world_.surface().is_trusting()) count_elements(object);
   }
 
-  /// A class without links grows in its arrays. A count is no element: it stands for a literal, which the cell had from the start.
-  void count_elements(const semantics::Object& array) {
-    const auto count = static_cast<std::uint32_t>(
-        std::ranges::count_if(array.fields.contents(), [&](const Value& v) {
-          if (const auto* n = std::get_if<NumberTerm>(&v))
-            return !n->is_literal() && !is_count(world_.terms(), run_, *n);
-          const Location l = location_of(v);
-          return run_.is_opaque(l) || (l.is_object() && !constants_.has(l) &&
-                                       world_.facts(run_.config.heap[l].of).is_value);
-        }));
+  /// A class without links grows in its arrays.
+  void add_cells(const semantics::Object& array) {
+    const std::vector<Content> contents = contents_of(world_, run_, array);
+    const auto length = static_cast<std::uint32_t>(contents.size() - 1);
+    std::vector<Loose> loose;
+    std::uint32_t count = 0;
+    bool has_uncertain = false;
+    for (std::uint32_t f = 0; f <= length; ++f) {
+      if (contents[f] != Content::either) {
+        count += contents[f] == Content::element || is_element(array.fields[f]) ? 1U : 0U;
+        add_field(array, f);
+        continue;
+      }
+      const NumberTerm n = settled(world_, run_, std::get<NumberTerm>(array.fields[f]));
+      has_uncertain |= !n.is_literal();
+      if (n.is_literal()) {
+        add_number(array.of, f, n);
+      } else if (length > kMostElements) {
+        loose.push_back({f, n});
+      } else {
+        add_symbol(f, n);
+        state_.form.back().kind = Kind::uncertain;
+      }
+    }
+    if (!loose.empty()) add_loose(loose);
+    if (has_uncertain) {
+      state_.width = std::max(state_.width, length);
+      count = std::max(count, 1U);
+    }
     if (count <= state_.size) return;
     state_.size = count;
     state_.largest = array.of;
+  }
+
+  [[nodiscard]] bool is_element(const Value& v) const {
+    const Location l = location_of(v);
+    return run_.is_opaque(l) ||
+           (l.is_object() && !constants_.has(l) && world_.facts(run_.config.heap[l].of).is_value);
+  }
+
+  /// The order of so many cells would take a query for each two of them, so a state keeps only a lower bound of all.
+  void add_loose(const std::vector<Loose>& cells) {
+    guard::Terms& terms = world_.terms();
+    for (int least = 1; least >= -1 && !cells[0].value.is_float(); --least) {
+      Formula is_below = guard::no();
+      for (const auto& [slot, n] : cells)
+        is_below = terms.either(is_below, terms.less(n, literal_like(n, least)));
+      if (world_.may_hold(run_.config.path, is_below)) continue;
+      add({.kind = Kind::least, .value = least});
+      break;
+    }
+    for (const Loose& cell : cells) {
+      const auto is_twin_cell = [&](const Loose& old) {
+        return is_in_new_version_ && old.slot == cell.slot && !cell.value.is_float() &&
+               old.value.width() == cell.value.width() &&
+               !world_.may_hold(run_.config.path, !terms.equal(old.value, cell.value));
+      };
+      auto at = std::ranges::find(loose_, cell.value, &Loose::value);
+      if (at == loose_.end()) at = std::ranges::find_if(loose_, is_twin_cell);
+      if (at == loose_.end()) at = loose_.insert(at, cell);
+      add({Kind::loose, cell.value.width(), cell.slot, at - loose_.begin()});
+    }
   }
 
   void add_field(const semantics::Object& object, std::uint32_t slot) {
@@ -166,6 +225,7 @@ class StateWriter {
   bool is_in_new_version_ = false;
   std::map<std::pair<ClassId, bool>, std::uint32_t> counts_{};
   std::vector<NumberTerm> symbols_{};
+  std::vector<Loose> loose_{};
   std::vector<std::size_t> elements_{};
 };
 
@@ -185,6 +245,7 @@ class StateReader {
     run_.relations = facts.elements;
     run_.symbols_of_state = run_.symbols;
     assume_order(world_, run_, with_landmarks(symbols_, form), facts.numbers);
+    assume(world_, run_, has_least_values_);
     return {std::move(run_), held_};
   }
 
@@ -200,18 +261,33 @@ class StateReader {
       case Kind::literal: return put(cell, literal_of(cell.width, cell.value));
       case Kind::truth: return put(cell, guard::yes());
       case Kind::any_truth: return put(cell, run_.any_truth(world_.terms()));
+      case Kind::least: least_ = cell.value; return;
+      case Kind::loose: return read_loose(cell);
       case Kind::number:
+      case Kind::uncertain:
       case Kind::counter: break;
     }
     if (n == symbols_.size()) {
       symbols_.push_back(run_.any_number(world_.terms(), cell.width));
       if (cell.kind == Kind::counter) run_.counters.push_back(symbols_.back());
     }
+    if (cell.kind == Kind::uncertain) run_.uncertain.push_back(symbols_[n]);
     put(cell, symbols_[n]);
+  }
+
+  void read_loose(const Cell& cell) {
+    guard::Terms& terms = world_.terms();
+    if (std::cmp_equal(cell.value, loose_.size()))
+      run_.uncertain.push_back(loose_.emplace_back(run_.any_number(terms, cell.width)));
+    const NumberTerm n = loose_[static_cast<std::size_t>(cell.value)];
+    if (least_)
+      has_least_values_ = terms.both(has_least_values_, !terms.less(n, literal_like(n, *least_)));
+    put(cell, n);
   }
 
   void add_object(ClassId of, std::uint32_t slots) {
     world_.count_steps(slots / kSlotsOfStep);
+    least_.reset();
     semantics::Object object{of};
     for (std::size_t f = 0; f < slots; ++f)
       object.fields.push_back(
@@ -235,7 +311,9 @@ class StateReader {
   Run run_{world_.start()};
   Held held_ = Held(kRoots);
   Location current_{};
-  std::vector<NumberTerm> symbols_{};
+  std::vector<NumberTerm> symbols_{}, loose_{};
+  std::optional<std::int64_t> least_{};  // of the current array
+  Formula has_least_values_ = guard::yes();
 };
 
 }  // namespace

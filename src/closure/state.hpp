@@ -21,6 +21,9 @@ struct Cell {
     literal,
     number,  // the symbol with the number `value`
     counter,
+    uncertain,  // a number in a cell that may be blank (cells.hpp)
+    loose,      // the same in a long array. It has its own numbering, and no order with others
+    least,      // the loose cells of this array are at least `value`
     truth,
     any_truth
   };
@@ -54,9 +57,12 @@ struct State {
   std::uint32_t size =
       0;              // the most objects of one class in one version, beside those of initializers
   ClassId largest{};  // that class
+  std::uint32_t width = 0;         // the length of the longest array with an uncertain cell
   std::uint32_t further_held = 0;  // objects, beside the first instance
   std::string_view flaw{};         // why no search can go on from it
   Held held{};                     // in the heap of the run
+  /// With --inputs built: the caller keeps more than one instance, so the smaller bound applies.
+  bool has_handles = false;
 };
 
 /// A field of a class. All elements of an array count as its first.

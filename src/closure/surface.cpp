@@ -50,14 +50,9 @@ std::string Member::shown() const {
   const std::string of = drivers::short_name(
       callable.name.owner == classfile::kObject ? receiver : callable.name.owner);
   if (method == nullptr) return without_twins(of + "." + callable.name.name);
-  std::vector<std::string> types;
-  for (const classfile::FieldType& type : method->type->parameters) {
-    const std::string name = java_name(type);
-    types.push_back(name.substr(name.find_last_of(".$") + 1));
-  }
   return without_twins(method->name == "<init>"
-                           ? fmt::format("new {}({})", of, fmt::join(types, ", "))
-                           : fmt::format("{}.{}({})", of, method->name, fmt::join(types, ", ")));
+                           ? fmt::format("new {}{}", of, parameter_list(*method))
+                           : fmt::format("{}.{}{}", of, method->name, parameter_list(*method)));
 }
 
 Surface::Surface(callers::Api& api, const Request& request, const std::set<std::string>& held)
@@ -85,6 +80,7 @@ Surface::Surface(callers::Api& api, const Request& request, const std::set<std::
   }
   mark_internal();
   if (is_trusting()) keep_public_calls();
+  std::erase_if(members_, [&](const Member& m) { return is_beyond_model(m); });
   std::vector<Member> needed;
   for (const Member& m : members_)
     if (held.contains(m.callable.name.owner) || is_trusting() || !is_idle_constructor(m))
@@ -95,6 +91,7 @@ Surface::Surface(callers::Api& api, const Request& request, const std::set<std::
   for (const std::string& name : inside_) note_inheritable(*api.find(name), observers);
   for (Member& m : members_) add_makers(m);
   describe_members();
+  add_patterns();
   for (const std::string& name : held)
     if (is_pair()) compare_interfaces(name);
   for (const std::string& name : request.invariants) add_invariant(name);
@@ -290,6 +287,23 @@ bool Surface::is_beside(const std::string& name) const {
   return c != nullptr && c->source_file &&
          c->source_file == api_.find(request_.owner)->source_file &&
          !api_.hierarchy().is_below(name, std::string(classfile::kThrowable));
+}
+
+bool Surface::is_container(const std::string& name) const {
+  const auto is = [&](const char* type) { return api_.hierarchy().is_below(name, type); };
+  return !name.empty() && (is("java/lang/Iterable") || is("java/util/Map") ||
+                           callers::is_iterator(api_.hierarchy(), name));
+}
+
+bool Surface::has_room_for_objects() const {
+  const auto takes_object = [](const classfile::Field& f) {
+    const std::string type(f.type.class_name);
+    return !f.flags.is_static() && !f.flags.is_synthetic() && !type.empty() &&
+           !is_plain_value(type);
+  };
+  return std::ranges::any_of(api_.hierarchy().above_of(owner()), [&](const Klass* k) {
+    return k->file != nullptr && std::ranges::any_of(k->file->fields, takes_object);
+  });
 }
 
 bool Surface::is_plain_exception(const std::string& name) const {

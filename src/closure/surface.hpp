@@ -71,9 +71,15 @@ class Surface {
   [[nodiscard]] bool is_owner(const std::string& name) const {
     return without_twins(name) == request_.owner;
   }
-  [[nodiscard]] bool excludes(const std::string& of, std::string_view method) const {
-    return request_.is_excluded && request_.is_excluded(without_twins(of), method);
-  }
+  /// The descriptor is empty if it is not known. Only a pattern for all overloads then matches.
+  [[nodiscard]] bool excludes(const std::string& of, std::string_view method,
+                              std::string_view descriptor) const;
+  /// Returns the pattern for --exclude that names this method of the class, and no other overload.
+  [[nodiscard]] std::string pattern_of(const std::string& of, const classfile::Method& m) const;
+  /// The class can hold other objects than strings and boxes.
+  [[nodiscard]] bool has_room_for_objects() const;
+  /// Callers use objects of the class as collections or iterators.
+  [[nodiscard]] bool is_container(const std::string& name) const;
   /// In a pair: the versions differ in a method of the class that has this lowered name.
   [[nodiscard]] bool has_changed(const std::string& of, std::string_view lowered) const;
   /// In a pair: objects of these classes with the same fields answer each call alike.
@@ -130,6 +136,7 @@ class Surface {
   [[nodiscard]] bool is_returned_as(const std::string& type) const;
   [[nodiscard]] bool is_reached_through(const std::string& name, const Member& m) const;
   [[nodiscard]] bool is_inherited_anew(const Member& m) const;
+  [[nodiscard]] bool is_beyond_model(const Member& m) const;
   void compare_interfaces(const std::string& name);
   void add_method(Member m, Uses& to) const;
   void add_field(const Member& read, const classfile::Field& f, Uses& to) const;
@@ -148,6 +155,9 @@ class Surface {
   void describe_members();
   void add_invariant(const std::string& name);
 
+  // patterns.cpp
+  void add_patterns();
+
   callers::Api& api_;
   const Request& request_;
   std::set<std::string> nodes_{}, encapsulated_{}, helpers_{}, iterators_{}, other_defaults_{};
@@ -161,6 +171,8 @@ class Surface {
   bool has_static_state_ = false;
 };
 
+/// Returns "(int, Entry)".
+std::string parameter_list(const classfile::Method& m);
 /// Returns the class that a descriptor names; empty for a primitive type or an array.
 std::string class_in(const std::string& descriptor);
 

@@ -78,6 +78,16 @@ bool Surface::is_inherited_anew(const Member& m) const {
          (is_reached_through(owner(), m) || is_reached_through(twin, m));
 }
 
+/// A model is a class of another name, and so of another file. What it only inherits from Object says nothing of its subject.
+bool Surface::is_beyond_model(const Member& m) const {
+  if (!is_pair() || m.owner == nullptr || m.owner->name != classfile::kObject ||
+      is_twin(m.receiver))
+    return false;
+  const classfile::ClassFile *model = api_.find(owner()), *other = api_.find(twin_name(owner()));
+  return other != nullptr && model->source_file && other->source_file &&
+         model->source_file != other->source_file;
+}
+
 /// Callers lose the methods that an interface of the JDK has by default, or get those of another one.
 void Surface::compare_interfaces(const std::string& name) {
   const std::string twin = twin_name(name);

@@ -89,6 +89,12 @@ StaticFacts World::look_up(FieldSlot slot) {
       flags_.emplace(start->flag, start->of);
   const lower::FieldOrigin origin = lower::origin_of(program(), names(), *program().statics, slot);
   const std::string& owner = flags_.contains(slot) ? flags_.at(slot) : origin.owner;
+  if (program()[*program().statics].fields[slot.index()].name.find("unknown-order") !=
+      std::string::npos)
+    return {.salt = StaticFacts::Salt::seed};
+  if (owner == "java/util/ImmutableCollections" &&
+      analysis::is_among(origin.name, "SALT32L REVERSE"))
+    return {.salt = StaticFacts::Salt::order};
   if (owner.empty() || owner.starts_with('#') || classfile::is_of_the_runtime(owner)) return {};
   StaticFacts all{drivers::short_name(owner) + "." + origin.name, true};
   const classfile::ClassFile* c = surface_.api().find(owner);

@@ -43,6 +43,8 @@ struct StaticFacts {
   bool is_state = false;    // otherwise it is the JDK's, or holds a literal
   bool can_change = false;  // it or its object
   bool is_exposed = false;  // code that the search does not run can change it or its object
+  /// A JVM draws a seed, from which it computes the order of Set.of and Map.of.
+  enum class Salt : std::uint8_t { none, seed, order } salt = Salt::none;
 };
 
 class World {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "diff.hpp"
 
+#include <heapsum/base/shell_word.hpp>
+
 #include "reports.hpp"
 
 namespace heapsum::options {
@@ -47,17 +49,6 @@ void add_series(CLI::App& command, diff::Series& into) {
       command, "--counterexample", into.file,
       "Write the shrunk program of --random to FILE (default: disagreement-SEED-NUMBER.javalite)",
       "FILE");
-}
-
-std::string shell_word(const std::string& word) {
-  const auto is_plain = [](unsigned char c) {
-    return std::isalnum(c) != 0 ||
-           std::string_view("+,-./:=@_").find(static_cast<char>(c)) != std::string_view::npos;
-  };
-  if (!word.empty() && std::ranges::all_of(word, is_plain)) return word;
-  std::string text = "'";
-  for (const char c : word) text += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return text + "'";
 }
 
 /// Returns the command line without the options that change no byte of a certificate.

@@ -65,6 +65,8 @@ public final class Differences {
     private Object subject;
     private Object iterator;
 
+    int size(int zeros) throws IllegalAccessException { return Sizes.of(zeros, subject, iterator); }
+
     /** Returns the result, or the class of the exception, or Iterator for an iterator. */
     Object call(Executable member, Object[] arguments) throws ReflectiveOperationException {
       Fuel.refill();
@@ -92,7 +94,7 @@ public final class Differences {
     for (Method m : old.getMethods())
       if (m.getDeclaringClass().getClassLoader() != null && !Modifier.isStatic(m.getModifiers()))
         add(m, mutant.getMethod(m.getName(), m.getParameterTypes()));
-    if (Iterable.class.isAssignableFrom(old))
+    if (Iterable.class.isAssignableFrom(old) && question.keepsHandles())
       for (String name : List.of("hasNext", "next", "remove")) add(Iterator.class.getMethod(name), Iterator.class.getMethod(name));
     methods.sort(Comparator.comparing(m -> m.old.getName()));
   }
@@ -109,12 +111,14 @@ public final class Differences {
     IteratorUse use = new IteratorUse();
     List<Call> made = new ArrayList<>();
     int size = 0;
+    int zeros = 0;
     for (Call call : sequence) {
       String name = call.member.old.getName();
       if (call.member.isOfIterator() && !use.allows(name)) continue;
-      if (measures) size = Math.max(size, Math.max(Sizes.of(old.subject, old.iterator), Sizes.of(mutant.subject, mutant.iterator)));
+      if (measures) size = Math.max(size, Math.max(old.size(zeros), mutant.size(zeros)));
       if (size > bound) return false;
       made.add(call);
+      if (Arrays.stream(call.values).anyMatch(value -> value == 0)) zeros++;
       Object[] arguments = call.arguments();
       Object expected = old.call(call.member.old, arguments);
       Object found = mutant.call(call.member.mutant, arguments);

@@ -61,7 +61,7 @@ public final class Sequences {
     subject = Class.forName(question.subject());
     addCalls(subject, 0);
     if (question.instances() > 1 && calls.stream().anyMatch(call -> takesInstance(call.method))) addCalls(subject, 1);
-    for (Class<?> nested : subject.getDeclaredClasses())
+    for (Class<?> nested : question.keepsHandles() ? subject.getDeclaredClasses() : new Class<?>[0])
       for (int n = 0; n < (isHandle(nested) ? HANDLES : 1) && !nested.isEnum(); n++) addCalls(nested, 2 + n);
     calls.sort(Comparator.comparing(Call::toString));
   }
@@ -95,6 +95,8 @@ public final class Sequences {
       if (m.getParameterCount() > 0 && m.getParameterTypes()[0].isEnum()) values = m.getParameterTypes()[0].getEnumConstants().length;
       if (m.getParameterCount() > 0 && m.getParameterTypes()[0] == Consumer.class) values = 1;
       for (int n = 0; n < (m.getParameterCount() == 0 ? 1 : values); n++) calls.add(new Call(m, receiver, n));
+      if (values == VALUES && m.getParameterCount() > 0 && Sizes.lengthIn(subject) > 0)
+        calls.set(calls.size() - 1, new Call(m, receiver, Sizes.lengthIn(subject) - 1));
     }
   }
 
@@ -106,13 +108,15 @@ public final class Sequences {
     int handles = 0;
     int size = 0;
     int made = 0;
+    int zeros = 0;
     for (int n = 0; n < sequence.size(); n++) {
       Call call = sequence.get(n);
       Object on = held[call.receiver];
       if (on == null || question.isCareful() && on instanceof Iterator && !use.allows(call.method.getName())) continue;
-      if (measures) size = Math.max(size, Sizes.of(held));
+      if (measures) size = Math.max(size, Sizes.of(zeros, held));
       if (size > question.bound()) return false;
       made++;
+      if (call.argument == 0 && call.method.getParameterCount() > 0) zeros++;
       Object result = null;
       Fuel.refill();
       try {
@@ -127,7 +131,7 @@ public final class Sequences {
         }
       }
       if (subject.isInstance(result)) held[1 - call.receiver] = question.instances() > 1 ? result : null;
-      else if (result != null && result.getClass().getEnclosingClass() == subject)
+      else if (result != null && question.keepsHandles() && result.getClass().getEnclosingClass() == subject)
         held[2 + (isHandle(result.getClass()) ? handles++ % HANDLES : 0)] = result;
       if (result instanceof Iterator) use.begin();
       else if (on instanceof Iterator) use.note(call.method.getName(), result);

@@ -16,7 +16,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from planted import (ANY_SIZE, SUBJECTS, WRITE, Answer, Json, Mutant, Question, Witness, answer_of, bound_of, compiled,
-                     mutants_of, name_of, parser_of, question_about, swaps, with_fuel, witnesses_of, write_source)
+                     in_all_lengths, mutants_of, name_of, parser_of, questions_about_larger_bound, questions_about_part, swaps,
+                     with_fuel, witnesses_of, write_source)
 
 COMMON = "--replay off --second-opinion off -j 1 --timeout 0"
 MODES = {"accept": "--fail-on bug --accept k,unwind,arrays,calls --calls 0 --bounds fixed --k 2 --induction off "
@@ -62,8 +63,13 @@ def question_of(answer: Answer, subject: str, excluded: str) -> Question:
     return Question(subject, ignored=excluded, is_careful=trusts_care(answer))
 
 
-def partial_claims_of(answer: Answer, subject: str) -> set[Question]:
-    return {question_about(one["covered"], subject, trusts_care(answer)) for one in searches_of(answer) if "covered" in one}
+def partial_claims_of(answer: Answer, subject: str, excluded: str) -> set[Question]:
+    """They are about some members, or about a caller that keeps only one instance."""
+    covered = [one["covered"] for one in searches_of(answer) if "covered" in one]
+    parts = [questions_about_part(one, subject, trusts_care(answer)) for one in covered]
+    if answer.code == 0:
+        parts += [questions_about_larger_bound(one, question_of(answer, subject, excluded)) for one in searches_of(answer)]
+    return {question for part in parts for question in part}
 
 
 def faults_of(answer: Answer, failures: list[Witness]) -> Iterator[str]:
@@ -105,7 +111,8 @@ class Trial:
                 for n, question in questions.items()}
 
     def faults_of_partial_claims(self, mode: str, answers: dict[int, Answer]) -> Iterator[tuple[int, str]]:
-        claims = [(n, claim) for n, answer in answers.items() for claim in partial_claims_of(answer, self.subjects[n])]
+        claims = [(n, claim) for n, answer in answers.items()
+                  for claim in partial_claims_of(answer, self.subjects[n], self.excluded[n] if mode == "excluded" else "")]
         doubted = [(n, claim) for n, claim in claims if self.failures[n]]
         print(f"{mode}: {len(claims)} partial claims, {len(doubted)} of them on mutants that fail on the JVM")
         found = witnesses_of((claim for _, claim in doubted), str(self.folder), "Sequences")
@@ -131,7 +138,10 @@ def main() -> int:
     parser = parser_of(__doc__, 300)
     parser.add_argument("--mode", choices=MODES, action="append", help="only this one")
     options = parser.parse_args()
-    pool = [mutant for file in sorted(SUBJECTS.glob("correct/*.java")) for mutant in mutants_of(file, CHANGES, SKIPPED)]
+    files = sorted(SUBJECTS.glob("tables/*.java" if options.tables else "correct/*.java"))
+    pool = [mutant for file in files for mutant in mutants_of(file, CHANGES, SKIPPED)]
+    if options.tables:
+        pool = in_all_lengths(pool)
     random.Random(options.seed).shuffle(pool)
     with tempfile.TemporaryDirectory() as temporary:
         folder = (options.keep or Path(temporary)).resolve()

@@ -16,11 +16,12 @@ from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 
-from planted import (SUBJECTS, WRITE, Answer, Mutant, Question, Witness, answer_of, bound_of, compiled, java, mutants_of,
-                     parser_of, question_about, swaps, with_fuel, witnesses_of, write_source)
+from planted import (SUBJECTS, WRITE, Answer, Mutant, Question, Witness, answer_of, bound_of, compiled, in_all_lengths, java,
+                     mutants_of, parser_of, questions_about_larger_bound, questions_about_part, swaps, with_fuel, with_length,
+                     witnesses_of, write_source)
 
 BUILT = ["--inputs", "built", "-j", "1", "--timeout", "0"]
-SKIPPED = r"^import|\b(class|public)\b"
+SKIPPED = r"^import|\b(class|public|LENGTH)\b"
 LINKS = [(WRITE, ";"), (r"(?<=  )[\w.]+\([^;]*\);", ";"), (r"(?<= = )[\w.]*(?:next|prev|left|right|head|tail|top);", "null;"),
          (r"\.next\b", ".next.next"), *swaps((".prev", ".next"), ("left", "right"), ("head", "tail"), ("First(", "Last("))]
 COMPARISONS = [*swaps((" == ", " != "), (" < ", " <= "), (" > ", " >= "), (" && ", " || ")), (r"(?<=[( ])!(?=\w)", ""),
@@ -35,10 +36,14 @@ LATE = [(r"return (size|depth|n|c|removed|[\w.]*hits);", rf"return Math.min(\1, 
 CHANGES = LINKS + COMPARISONS + RESULTS + NUMBERS + TEXTS + LATE
 
 
+def old_source(mutant: Mutant) -> str:
+    return with_length((mutant.file.parents[1] / "old/X.java").read_text(), mutant.length)
+
+
 def compile_all(mutants: dict[int, Mutant], folder: Path) -> dict[int, Mutant]:
     """Returns those that compile. N/old and N/new are for heapsum; `judged` has the old version in mN, and the mutant in jN."""
     new = {n: [write_source(folder / "new", f"m{n}", "X", mutant.source)] for n, mutant in mutants.items()}
-    both = {n: [write_source(folder / "judged", f"m{n}", "X", (mutants[n].file.parents[1] / "old/X.java").read_text()),
+    both = {n: [write_source(folder / "judged", f"m{n}", "X", old_source(mutants[n])),
                 write_source(folder / "judged", f"j{n}", "X", with_fuel(mutants[n].source))]
             for n in compiled(new, folder / "new")}
     kept = compiled(both, folder / "judged")
@@ -72,7 +77,10 @@ def faults_of_claims(answers: dict[int, Answer], differences: dict[int, Witness]
     partial = []
     for n, answer in answers.items():
         claims = [row["state_search"] for row in answer.report["methods"] if "state_search" in row]
-        partial += [(n, question_about(claim["covered"], str(n), True)) for claim in claims if "covered" in claim]
+        partial += [(n, question) for claim in claims if "covered" in claim
+                    for question in questions_about_part(claim["covered"], str(n), True)]
+        if answer.code == 0:
+            partial += [(n, question) for claim in claims for question in questions_about_larger_bound(claim, Question(str(n)))]
         if answer.crash:
             yield n, answer.crash
         if answer.code == 0 and n in differences and all(differences[n].size <= bound_of(claim) for claim in claims):
@@ -113,7 +121,10 @@ def main() -> int:
     parser = parser_of(__doc__, 300)
     parser.add_argument("--release", help="an earlier heapsum, whose default equiv must show no difference that is missed")
     options = parser.parse_args()
-    pool = [mutant for file in sorted(SUBJECTS.glob("pairs/*/new/X.java")) for mutant in mutants_of(file, CHANGES, SKIPPED)]
+    files = sorted(SUBJECTS.glob("tables/*/new/X.java" if options.tables else "pairs/*/new/X.java"))
+    pool = [mutant for file in files for mutant in mutants_of(file, CHANGES, SKIPPED)]
+    if options.tables:
+        pool = in_all_lengths(pool)
     random.Random(options.seed).shuffle(pool)
     with tempfile.TemporaryDirectory() as temporary:
         folder = (options.keep or Path(temporary)).resolve()

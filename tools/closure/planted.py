@@ -5,15 +5,18 @@ import json
 import re
 import subprocess
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
 HERE = Path(__file__).resolve().parent
 SUBJECTS = HERE.parents[1] / "proofs-tests/java/closure"
 JUDGES = sorted(HERE.glob("*.java"))
+LENGTHS = [8, 21, 22, 31, 64, 128]  # of the arrays in the folder `tables`
 ANY_SIZE = 1000  # no sequence of a judge gets there
 WRITE = r"(?:(?<=  )|(?<=\) )|(?<=else ))[\w.]+(?:\[[^;=]+\])?(?: [-+]?= [^;]+|\+\+|--);"
+SIZE = r"(?<!lengths) (?:up to|at most) (one|\d+) (?!cells)"
+SMALLER_BOUND = "the bound on size is"
 Change = tuple[str, str]  # a pattern, and what replaces it
 Json = dict[str, Any]
 
@@ -27,6 +30,16 @@ class Mutant:
     file: Path
     change: str
     source: str
+    length: int = LENGTHS[0]
+
+
+def with_length(source: str, length: int) -> str:
+    return re.sub(r"(?<=LENGTH = )\d+", str(length), source)
+
+
+def in_all_lengths(mutants: Iterable[Mutant]) -> list[Mutant]:
+    return [Mutant(one.file, f"{one.change} with {length} cells", with_length(one.source, length), length)
+            for one in mutants for length in LENGTHS]
 
 
 def mutants_of(file: Path, changes: Sequence[Change], skipped: str) -> Iterator[Mutant]:
@@ -87,7 +100,7 @@ def answer_of(binary: str, *words: object) -> Answer:
 
 def bound_of(claim: Json) -> int:
     """A sentence that names no size speaks of all sizes. Beside a violation, a row that passes has no sentence."""
-    return int(claim["nodes"]) if re.search(r"^$|(?<!lengths) (up to|at most) (one|\d+) ", claim["sentence"]) else ANY_SIZE
+    return int(claim["nodes"]) if re.search(f"^$|{SIZE}|{SMALLER_BOUND}", claim["sentence"]) else ANY_SIZE
 
 
 def name_of(member: str) -> str:
@@ -104,11 +117,25 @@ class Question:
     bound: int = ANY_SIZE
     instances: int = 2
     is_careful: bool = False
+    keeps_handles: bool = True
 
 
 def question_about(covered: Json, subject: str, is_careful: bool) -> Question:
     called = "|".join(re.escape(name_of(member)) for member in covered["members"])
     return Question(subject, called, "", bound_of(covered), 1 if "one instance" in covered["sentence"] else 2, is_careful)
+
+
+def questions_about_larger_bound(claim: Json, question: Question) -> list[Question]:
+    """If the claim has two bounds, the larger one is for a caller that keeps only one instance."""
+    if SMALLER_BOUND not in claim["sentence"]:
+        return []
+    size = re.search(SIZE, claim["sentence"])
+    return [replace(question, bound=int(size[1]) if size else ANY_SIZE, instances=1, keeps_handles=False)]
+
+
+def questions_about_part(covered: Json, subject: str, is_careful: bool) -> list[Question]:
+    question = question_about(covered, subject, is_careful)
+    return [question, *questions_about_larger_bound(covered, question)]
 
 
 @dataclass(frozen=True)
@@ -138,6 +165,7 @@ def parser_of(description: str, mutants: int) -> argparse.ArgumentParser:
     parser.add_argument("--binary", default="heapsum")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--mutants", type=int, default=mutants, help="draw so many; those that do not compile are dropped")
+    parser.add_argument("--tables", action="store_true", help="take the classes with primitive arrays of 8 to 128 cells")
     parser.add_argument("--skip", type=int, default=0, help="leave out the first so many")
     parser.add_argument("--keep", type=Path, help="leave the mutants in this new folder")
     parser.add_argument("--verbose", action="store_true", help="print a line for each mutant")

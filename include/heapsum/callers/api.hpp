@@ -88,6 +88,7 @@ class Api {
   bool has_own_producers_ = false;
   std::set<const classfile::Method*> inner_{};  // a public method leads to them
   std::set<const classfile::ClassFile*> indexed_{};
+  std::map<std::string, std::vector<const classfile::ClassFile*>> nests_{};
   std::map<std::string, std::vector<Producer>> candidates_{}, ranked_{};
   std::map<std::pair<std::string, std::string>, std::vector<Producer>>
       open_{};  // by type and package

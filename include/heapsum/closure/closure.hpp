@@ -25,6 +25,8 @@ namespace heapsum::closure {
 
 /// The bound on the objects of a class begins at the first, and may be raised to the second.
 inline constexpr std::uint32_t kNodes = 5, kMostNodes = 20;
+/// With --inputs built, a second bound begins here. It is for states with an iterator, a kept node or a second instance.
+inline constexpr std::uint32_t kNodesWithHandles = 3;
 /// With --inputs built, a length that the caller chooses takes each value up to this.
 inline constexpr int kChosenLength = 4;
 /// In Site::thrown, for an invariant that does not hold. A run without an end has an empty string there.
@@ -75,6 +77,7 @@ struct Covered {
   std::uint32_t nodes = 0;
   std::set<std::string> bounded{}, bounds{}, counters{};  // as in Evidence, and so is the next
   std::set<report::TrustedFact> trusted{};
+  std::uint32_t with_handles = 0;  // as in Evidence
 };
 
 struct Evidence {
@@ -103,7 +106,11 @@ struct Evidence {
   std::set<std::string> excluded{};    // members
   std::set<std::string> unfollowed{};  // those of them that may build states which the search lacks
   std::set<std::string> costly{};  // patterns of the members that hand out more than an iterator
-  bool is_stopped = false;         // by a limit
+  /// The patterns of the members that have built an instance, and of those that have stored an element.
+  std::set<std::string> builders{}, fillers{};
+  /// The bound for states with an iterator, a kept node or a second instance. It says nothing unless it is below `nodes`.
+  std::uint32_t with_handles = kMostNodes + 1;
+  bool is_stopped = false;  // by a limit, within the first bounds
   bool is_of_pair = false;
   std::set<std::string> uncompared{};  // members that only the new version has
   std::set<std::string> entered{};  // of a pair: "p/C.m" for each method that ran in either version
@@ -173,7 +180,7 @@ struct Request {
   std::vector<std::string> invariants{};  // as --assume-method names them
   /// The plain members get up to half of the work first, so that an open class has some that are covered.
   bool puts_plain_first = false;
-  /// The failures and obstacles of the method do not count. It only builds states.
+  /// The failures and obstacles of the method do not count. It only builds states. Its name may end in a descriptor.
   std::function<bool(std::string_view of, std::string_view method)> is_excluded{};
   /// If set, both versions get each call, and the search looks for differences in place of failures.
   std::optional<OtherVersion> other{};

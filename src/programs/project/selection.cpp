@@ -7,6 +7,7 @@
 #include <fnmatch.h>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace heapsum::programs {
 
@@ -26,17 +27,37 @@ std::vector<std::string> globs_of(const std::vector<std::string>& patterns) {
     for (const std::string_view end : {".java", ".class", "/"})
       if (pattern.ends_with(end)) pattern.remove_suffix(end.size());
     if (pattern.starts_with("**/")) pattern.remove_prefix(3);
-    all.push_back(with_dots(fmt::format("*.{}.*", pattern)));
+    const std::size_t cut = std::min(pattern.find('('), pattern.size());
+    std::string parameters(pattern.substr(cut));
+    std::erase(parameters, ' ');
+    all.push_back(with_dots(fmt::format("*.{}.", pattern.substr(0, cut))) +
+                  (parameters.empty() ? "*" : parameters));
   }
   return all;
+}
+
+/// Returns "(int,Entry)" for "m(ILjava/util/Map$Entry;)V"; empty if the method has no descriptor.
+std::string parameters_of(std::string_view method) {
+  const auto type =
+      classfile::parse_method_descriptor(method.substr(std::min(method.find('('), method.size())));
+  if (!type) return {};
+  std::vector<std::string> names;
+  for (const classfile::FieldType& parameter : type->parameters) {
+    const std::string name = java_name(parameter);
+    names.push_back(name.substr(name.find_last_of(".$") + 1));
+  }
+  return fmt::format("({})", fmt::join(names, ","));
 }
 
 bool matches_any(const std::vector<std::string>& globs, std::string_view internal_class,
                  std::string_view method) {
   const std::string name =
       with_dots(fmt::format(".{}.{}.", internal_class, method.substr(0, method.find('('))));
-  return std::ranges::any_of(
-      globs, [&](const std::string& glob) { return fnmatch(glob.c_str(), name.c_str(), 0) == 0; });
+  return std::ranges::any_of(globs, [&](const std::string& glob) {
+    const std::size_t cut = glob.find('(');
+    return fnmatch(glob.substr(0, cut).c_str(), name.c_str(), 0) == 0 &&
+           (cut == std::string::npos || glob.substr(cut) == parameters_of(method));
+  });
 }
 
 }  // namespace
@@ -69,7 +90,7 @@ bool Selection::may_have(std::string_view internal_class,
   for (const std::string& word : words) text += with_dots(word) + ".";
   text += "<init>.<clinit>.";
   const auto has_all_parts = [&](const std::string& glob) {
-    std::istringstream parts(glob);
+    std::istringstream parts(glob.substr(0, glob.find('(')));
     for (std::string part; std::getline(parts, part, '.');)
       if (!matches("*." + part + ".*")) return false;
     return true;

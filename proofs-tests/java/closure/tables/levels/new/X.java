@@ -1,0 +1,15 @@
+public class X {
+    private static final int LENGTH = 8;
+    private final int[] levels = new int[LENGTH];
+
+    public void add(int hour, int amount) {
+        int before = get(hour);
+        levels[hour] = before + amount;
+    }
+
+    public int get(int hour) {
+        if (hour < 0 || hour >= levels.length) throw new IllegalArgumentException();
+        int level = levels[hour];
+        return level;
+    }
+}
