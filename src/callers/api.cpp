@@ -23,7 +23,8 @@ namespace {
 bool holds_around(const ClassFile& c, const auto& test) {
   return std::ranges::all_of(c.inner_classes, [&](const classfile::InnerClass& nested) {
     const bool is_around =
-        c.name == nested.inner || c.name.starts_with(std::string(nested.inner) + "$");
+        c.name.starts_with(nested.inner) &&
+        (c.name.size() == nested.inner.size() || c.name[nested.inner.size()] == '$');
     return !is_around || (nested.outer && nested.name && test(nested.flags));
   });
 }

@@ -10,7 +10,7 @@ namespace heapsum::closure {
 namespace {
 
 /// Below this work, --inputs built raises the bounds although all lines have run. It gives that up at twice as much.
-constexpr task::Work kCheapSearch = 420'000;
+constexpr task::Work kCheapSearch = 550'000;
 /// A step for code that has not run yet yields to the other kinds of step after so much work.
 constexpr task::Work kWorkOfTurn = 100'000;
 
@@ -39,7 +39,9 @@ Evidence Search::widened(Evidence ended) {
 
 /// The lower bound holds, but it must not hide a state that may fail or differ.
 void Search::keep_failing_states(Evidence& ended) const {
-  std::ranges::move(guards_.found(surface_).obstacles, std::back_inserter(ended.obstacles));
+  for (Obstacle& one : guards_.found(surface_).obstacles)
+    if (std::ranges::count(ended.obstacles, one.what, &Obstacle::what) == 0)
+      ended.obstacles.push_back(std::move(one));
   if (surface_.is_trusting())
     std::ranges::copy_if(found_.obstacles, std::back_inserter(ended.obstacles),
                          [](const Obstacle& o) { return o.rule == Rule::failures_are_confirmed; });
@@ -65,6 +67,7 @@ std::optional<Search::Step> Search::next_step(const Widening& done) const {
     return Step{other.value(), Step::Aim::coverage};
   }
   if (owes_handles) return Step{Step::handles, Step::Aim::claim};
+  if (lags && done.has_grown_for_spare_work) return Step{Step::handles, Step::Aim::spare_work};
   if (!surface_.is_trusting() || work() > kCheapSearch + done.in_vain || !(lags || can_grow))
     return {};
   return Step{lags ? Step::handles : Step::size, Step::Aim::spare_work};
@@ -96,7 +99,8 @@ bool Search::take(Step step, Frontier::Scope scope, Widening& done) {
     case Step::careless: done.of_careless += spent; break;
     case Step::size:
       done.of_size += done.last_of_size = spent;
-      if (step.aim != Step::Aim::coverage) break;
+      done.has_grown_for_spare_work = step.aim == Step::Aim::spare_work;
+      if (done.has_grown_for_spare_work) break;
       done.in_vain = has_helped ? 0 : done.in_vain + spent;
       if (has_helped) done.useful_size = bound_;
   }

@@ -59,7 +59,11 @@ std::vector<Content> contents_of(World& world, const Run& run, const semantics::
     const auto* n = std::get_if<NumberTerm>(&array.fields[f]);
     if (n == nullptr || n->is_literal() || is_count(world.terms(), run, *n)) continue;
     if (!blank) blank.emplace(world.terms(), run);
-    all[f] = world.may_hold(run.config.path, blank->of(*n)) ? Content::either : Content::element;
+    // No bound leaves out a short array, so its cells are not worth a query.
+    const Formula is_blank = blank->of(*n);
+    const bool may_be_blank =
+        all.size() <= kNodes + 1 ? !is_blank.is_false() : world.may_hold(run.config.path, is_blank);
+    all[f] = may_be_blank ? Content::either : Content::element;
     if (!is_of_state(world.terms(), run, *n)) written.push_back(f);
   }
   // No bound admits what such a call writes, so no later call would see it.

@@ -31,6 +31,8 @@ std::string first_few(const std::set<std::string>& members) {
 
 Evidence search_once(callers::Api& api, const drivers::Drivers& drivers, Shared& shared) try {
   const Surface surface(api, shared.request, shared.held);
+  // The surface and its driver compare each member with each class of the nest, and each new held class needs new ones.
+  shared.work += surface.members().size() * surface.inside().size();
   std::vector<drivers::Callable> items;
   for (const Member& m : surface.members()) items.push_back(m.callable);
   items.insert(items.end(), surface.makers().begin(), surface.makers().end());

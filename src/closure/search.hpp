@@ -51,8 +51,9 @@ class Search {
   struct Widening {
     task::Work of_size = 0, of_handles = 0, of_careless = 0;
     task::Work last_of_size = 0;
-    task::Work in_vain = 0;              // on the sizes above the next
-    std::uint32_t useful_size = kNodes;  // the largest at which code has run for the first time
+    task::Work in_vain = 0;                 // on the sizes above the next
+    std::uint32_t useful_size = kNodes;     // the largest at which code has run for the first time
+    bool has_grown_for_spare_work = false;  // the smaller bound then follows
   };
   /// A claim for a smaller size would hardly be one for a state that holds an element.
   static constexpr std::uint32_t kLeastClaimed = 2;
