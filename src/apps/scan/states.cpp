@@ -13,7 +13,8 @@ constexpr task::Work kWorkOfLinkedClass = 3'000'000, kWorkOfLinkedClasses = 20'0
 using MethodEntries = std::map<const classfile::Method*, programs::Entry>;
 
 void add_evidence(closure::Evidence found, const MethodEntries& entries, LinkedClasses& to) {
-  report::ScannedStates row{classfile::java_name(found.owner), found.nodes, found.states};
+  report::ScannedStates row{classfile::java_name(found.owner),
+                            std::min(found.nodes, found.with_handles), found.states};
   if (const auto doubts = found.doubts(nullptr); !doubts.empty()) row.open = doubts[0].sentence();
   for (const report::TrustedFact& fact : found.trusted) row.trusted.push_back(fact.name);
   for (closure::Reached& failure : found.failures) {
