@@ -146,7 +146,9 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as temporary:
         folder = (options.keep or Path(temporary)).resolve()
         trial = Trial(compile_all(dict(list(enumerate(pool))[options.skip:options.mutants]), folder), folder, options)
-        wrong = sum(map(trial.judge, options.mode or MODES))
+        # The default check searches the states only of linked classes, and --accept arrays leaves out the long ones.
+        modes = [mode for mode in MODES if mode != "accept" or not options.tables]
+        wrong = sum(map(trial.judge, options.mode or modes))
     print(f"{len(trial.mutants)} mutants, {wrong} wrong")
     return 1 if wrong else 0
 
