@@ -143,7 +143,7 @@ class ClassChoice {
     const classfile::Method* m = files_.before->declared(method);
     const bool is_demo =
         m != nullptr && is_main(*m) && has_state(all_, method.owner) && !needs_state(all_, method);
-    const bool is_excluded = selection_.excludes(method.owner, method.name);
+    const bool is_excluded = selection_.excludes(method.owner, method.name + method.descriptor);
     if (is_demo || is_excluded) {
       built_.left_out.insert(
           {subject.name, is_demo ? "it is a caller of the class" : "--exclude names it"});
@@ -168,7 +168,8 @@ class ClassChoice {
                const bool is_concerned = all_.merged.changes.obstacles.contains(of) ||
                                          subject.name == shown_method(files_, member_of(*c, m));
                return is_concerned && m.name != "<clinit>" && callers::is_accessible(*c, m.flags) &&
-                      !is_main(m) && !selection_.excludes(name, m.name) &&
+                      !is_main(m) &&
+                      !selection_.excludes(name, fmt::format("{}{}", m.name, m.descriptor)) &&
                       !needs_state(all_, *c, m);
              });
     };
@@ -182,7 +183,8 @@ class ClassChoice {
   void take_edit(const MemberName& method, const std::string& name) {
     const auto has_row = [&](const Subject& s) { return s.method == method && !s.is_by_states; };
     if (std::ranges::any_of(versions_.subjects, has_row)) return;
-    if (all_.affected.called.contains(method) && !selection_.excludes(method.owner, method.name))
+    if (all_.affected.called.contains(method) &&
+        !selection_.excludes(method.owner, method.name + method.descriptor))
       built_.edits.emplace(name, method);
     else
       versions_.changed.erase(name);
