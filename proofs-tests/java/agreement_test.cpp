@@ -217,7 +217,7 @@ TEST_F(Agreement, ToStringHidesAMethodOnlyInAPublicClass) {
   const auto scanned = [&](const std::string& access, const std::string& user) {
     write("S.java", access + " class S { private int count; void add() { count++; }\n" +
                         "int mean() { return 9 / count; }\npublic String " + user +
-                        "() { return count == 0 ? \"\" : \"\" + mean(); } }");
+                        R"(() { return count == 0 ? "" : "" + mean(); } })");
     return run("scan S.java", 300'000);
   };
   EXPECT_TRUE(ends(scanned("", "toString"), 10, "s.mean()"));

@@ -189,7 +189,7 @@ void Failures::tell(Evidence& evidence) {
   const bool may_pass = std::ranges::count(evidence.obstacles, nullptr, &Obstacle::only_for) == 0;
   for (const auto& [key, refused] : refused_) {
     const Site& site = std::get<Site>(key);
-    const std::string& method = std::get<std::string>(key);
+    const auto& method = std::get<std::string>(key);
     const auto is_it = [&](const std::string& name) { return name.starts_with(method + "("); };
     if (!may_pass && std::ranges::none_of(evidence.covered.members, is_it)) continue;
     const auto [example, calls] = shown(refused, site);

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Prints the largest --k at which `heapsum run` ends within ten processor seconds, with `unfold` and with the best other strategy.
+"""Prints the largest --k at which `heapsum run` ends within ten processor seconds, with `unfold` and without it.
 
 usage: reach.py HEAPSUM PROGRAM[:ENTRY]...
 """
