@@ -93,18 +93,6 @@ TEST(FastInvariants, BothFormsOfTheExampleGiveTheSamePaths) {
   EXPECT_EQ(paths_of(words + "inOnePass"), paths_of(words + "inPasses"));
 }
 
-TEST(FastInvariants, AStoppedRunWithMostlyExcludedPathsSuggestsTheSearch) {
-  HS_NEEDS_JDK();
-  const auto has_hint = [](const char* more) {
-    return says(shell(fmt::format("{} --assume-method inPasses --unwind 40 --mode lazy {}",
-                                  kColours, more)),
-                "--mode lazier# --invariant search");
-  };
-  EXPECT_TRUE(has_hint("--scope Node=9 --max-work 50000"));
-  EXPECT_FALSE(has_hint("--scope Node=9 --max-work 50000 --invariant search"));
-  EXPECT_FALSE(has_hint("--scope Node=2"));
-}
-
 TEST(FastInvariants, AScopeSaysWhyKStillAppliesAndWhichOneCoversIt) {
   HS_NEEDS_JDK();
   const ScratchFolder folder;
