@@ -22,7 +22,7 @@ using Words = std::vector<std::string>;
 
 const std::string kFirst = "d20668d8", kSecond = "52aa4308", kThird = "bea84b5e",
                   kFourth = "eb4ef6c3", kFifth = "583b551d", kSixth = "2973d9c8",
-                  kSeventh = "dcd17ed5";
+                  kSeventh = "dcd17ed5", kEighth = "3cb7718c";
 
 std::filesystem::path release(const std::string& commit = kFirst) {
   return root() / "proofs-tests/cli/compatibility" / commit;
@@ -173,6 +173,7 @@ TEST(Compatibility, StoredCommandsGiveTheirExitCodesKeysAndColumns) {
   EXPECT_EQ(try_each(kFifth, "commands.json", Language::javalite), 5U);
   EXPECT_EQ(try_each(kSixth, "commands.json", Language::javalite), 7U);
   EXPECT_EQ(try_each(kSeventh, "commands.json", Language::javalite), 8U);
+  EXPECT_EQ(try_each(kEighth, "commands.json", Language::javalite), 5U);
 }
 
 TEST(Compatibility, StoredCommandsOnJavaDoToo) {
@@ -210,18 +211,25 @@ TEST(Compatibility, StoredReportsAndBaselinesOfBuiltInputsKeepWorking) {
   EXPECT_EQ(try_each(kSeventh, "commands.json", Language::java), 11U);
 }
 
+TEST(Compatibility, StoredRefusalsAndComparisonsOfBuiltInputsKeepWorking) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(try_each(kEighth, "commands.json", Language::java), 11U);
+}
+
 TEST(Compatibility, StoredCertificatesAndNewOnesPassTheSameCheck) {
-  const ScratchFolder out;
-  const ToolRun written =
-      in_files(kSeventh, out,
-               "cp sort.smt2 $out/new.smt2; "
-               "heapsum diff sort.javalite --k 2 --accept unwind --certificate $out/new.smt2 && "
-               "! cmp -s sort.smt2 $out/new.smt2");
-  ASSERT_EQ(written.exit_code, 0) << written.out << written.err;
-  for (const std::string solver : {"z3 ", "cvc5 --incremental "})
-    for (const std::string file : {"sort.smt2", "$out/new.smt2"})
-      EXPECT_EQ(in_files(kSeventh, out, solver + file + " 2>&1 | sort -u").out, "unsat\n")
-          << solver << file;
+  for (const std::string& commit : {kSeventh, kEighth}) {
+    const ScratchFolder out;
+    const ToolRun written =
+        in_files(commit, out,
+                 "cp sort.smt2 $out/new.smt2; "
+                 "heapsum diff sort.javalite --k 2 --accept unwind --certificate $out/new.smt2 && "
+                 "! cmp -s sort.smt2 $out/new.smt2");
+    ASSERT_EQ(written.exit_code, 0) << commit << written.out << written.err;
+    for (const std::string solver : {"z3 ", "cvc5 --incremental "})
+      for (const std::string file : {"sort.smt2", "$out/new.smt2"})
+        EXPECT_EQ(in_files(commit, out, solver + file + " 2>&1 | sort -u").out, "unsat\n")
+            << commit << solver << file;
+  }
 }
 
 TEST(Compatibility, StoredQueriesHaveTheSameAnswersOnAStoredSummaryAndANewOne) {
@@ -235,6 +243,7 @@ TEST(Compatibility, StoredQueriesHaveTheSameAnswersOnAStoredSummaryAndANewOne) {
 TEST(Compatibility, StoredCheckpointsResumeWithTheFindingsOfAFreshRun) {
   EXPECT_EQ(try_each(kSecond, "checkpoints.json", Language::javalite), 2U);
   EXPECT_EQ(try_each(kSeventh, "checkpoints.json", Language::javalite), 2U);
+  EXPECT_EQ(try_each(kEighth, "checkpoints.json", Language::javalite), 1U);
 }
 
 TEST(Compatibility, StoredCheckpointsOfJavaDoToo) {
@@ -299,26 +308,32 @@ const std::map<std::string, Words> kReportsBySchema{
     {"effects.schema.json", {"effects"}},
     {"probability.schema.json", {"prob-operations", "prob-usage"}}};
 
-TEST(Compatibility, StoredReportsAreValidByTheSchemas) {
-  for (const auto& [schema, reports] : kReportsBySchema)
-    for (const std::string& name : reports)
-      EXPECT_EQ(JsonSchema(schema).complaint(json::parse(stored("reports/" + name + ".json"))), "")
-          << name;
-}
-
-TEST(Compatibility, StoredReportsOfLaterCommandsAreValidToo) {
-  const std::map<std::string, Words> by_schema{
-      {"findings.schema.json", {"run", "run-any-depth"}},
-      {"check.schema.json",
-       {"check", "check-built", "check-built-bug", "check-built-excused", "check-excused"}},
-      {"comparison.schema.json", {"compare"}},
-      {"equiv.schema.json", {"equiv-java"}},
-      {"scan.schema.json", {"scan"}}};
+void expect_valid(const std::string& commit, const std::map<std::string, Words>& by_schema) {
   for (const auto& [schema, reports] : by_schema)
     for (const std::string& name : reports) {
-      const json report = json::parse(stored("reports/" + name + ".json", kSeventh));
-      EXPECT_EQ(JsonSchema(schema).complaint(report), "") << name;
+      const json report = json::parse(stored("reports/" + name + ".json", commit));
+      EXPECT_EQ(JsonSchema(schema).complaint(report), "") << commit << ": " << name;
     }
+}
+
+TEST(Compatibility, StoredReportsAreValidByTheSchemas) { expect_valid(kFirst, kReportsBySchema); }
+
+TEST(Compatibility, StoredReportsOfLaterCommandsAreValidToo) {
+  expect_valid(
+      kSeventh,
+      {{"findings.schema.json", {"run", "run-any-depth"}},
+       {"check.schema.json",
+        {"check", "check-built", "check-built-bug", "check-built-excused", "check-excused"}},
+       {"comparison.schema.json", {"compare"}},
+       {"equiv.schema.json", {"equiv-java"}},
+       {"scan.schema.json", {"scan"}}});
+  expect_valid(
+      kEighth,
+      {{"findings.schema.json", {"run", "run-brief"}},
+       {"check.schema.json",
+        {"check", "check-built", "check-built-excluded", "check-built-excused", "check-excused"}},
+       {"equiv.schema.json", {"equiv-built", "equiv-built-different"}},
+       {"scan.schema.json", {"scan"}}});
 }
 
 TEST(Compatibility, SchemasAllowFurtherKeysAndOurTestsDoNot) {
