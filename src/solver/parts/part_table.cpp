@@ -27,6 +27,33 @@ constexpr std::size_t kMostEvaluations =
     3'000'000;  // of nodes: about the time of a hard bit-vector query
 constexpr std::size_t kLargestCoreToShrink = 12, kMostNodesToEnumerateFirst = 128;
 
+auto nodes_in(const guard::Terms& terms, std::span<const Formula> formulas) {
+  std::unordered_set<guard::NodeRef, guard::NodeHash> seen;
+  std::vector<guard::NodeRef> stack;
+  for (const Formula f : formulas)
+    if (!f.is_constant())
+      guard::post_order(
+          terms, {false, f.node()}, stack, [&](guard::NodeRef n) { return seen.contains(n); },
+          [&](guard::NodeRef n) { seen.insert(n); });
+  return seen;
+}
+
+/// More effort lets linear integers decide sums with small factors. On the operators of a hash function it is wasted.
+bool has_only_sums(const guard::Terms& terms, std::span<const Formula> formulas) {
+  using enum guard::NumberKind;
+  constexpr std::int64_t kLargestFactor = 1024;
+  const auto is_small = [](guard::NumberTerm t) {
+    return t.is_literal() && -kLargestFactor <= t.value() && t.value() <= kLargestFactor;
+  };
+  return std::ranges::all_of(nodes_in(terms, formulas), [&](guard::NodeRef n) {
+    if (!n.is_number) return true;
+    const guard::NumberNode& node = terms.number_node(n.index);
+    if (node.kind == multiply) return is_small(node.left) || is_small(node.right);
+    return node.kind == symbol || node.kind == add || node.kind == subtract ||
+           node.kind == if_then_else || node.kind == convert || node.kind == absolute;
+  });
+}
+
 }  // namespace
 
 PartTable::PartTable(const Limits& limits, Stats& stats)
@@ -119,7 +146,7 @@ PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& 
     ++stats_->ranges;
     return a;
   }
-  if (needs_effort && solve_in_turns(q, a)) return a;
+  if (needs_effort && has_only_sums(terms_, q.sent) && solve_in_turns(q, a)) return a;
   return solve_in_bit_vectors(q);
 }
 
@@ -278,14 +305,7 @@ bool PartTable::fits(const Question& q, const ModelPtr& model, PartAnswer& answe
 }
 
 std::size_t PartTable::nodes_of(std::span<const Formula> formulas) const {
-  std::unordered_set<guard::NodeRef, guard::NodeHash> seen;
-  std::vector<guard::NodeRef> stack;
-  for (const Formula f : formulas)
-    if (!f.is_constant())
-      guard::post_order(
-          terms_, {false, f.node()}, stack, [&](guard::NodeRef n) { return seen.contains(n); },
-          [&](guard::NodeRef n) { seen.insert(n); });
-  return seen.size();
+  return nodes_in(terms_, formulas).size();
 }
 
 }  // namespace heapsum::solver
