@@ -48,7 +48,12 @@ Answer LongerArrays::take(const semantics::Config& ended) {
       ended.is_deferred() ? traced_arrays(ended.trace) : listed_arrays(ended);
   if (std::ranges::any_of(arrays, [](const InputArray& one) { return one.lengths.empty(); }))
     return Answer::sat;
-  const std::vector<Formula> tests = arrays.empty() ? std::vector<Formula>{} : tests_of(ended);
+  std::vector<Formula> tests = arrays.empty() ? std::vector<Formula>{} : tests_of(ended);
+  // The bound says this of each array, and no test repeats it.
+  for (const InputArray& array : arrays)
+    for (const NumberTerm length : array.lengths)
+      if (const Formula f = terms_.less_equal(NumberTerm{}, length); !f.is_constant())
+        tests.push_back(f);
   Answer all = Answer::unsat;
   for (auto array = arrays.begin(); array != arrays.end() && all != Answer::sat; ++array)
     if (const Answer one = may_be_longer(*array, tests); one != Answer::unsat) all = one;

@@ -74,6 +74,19 @@ TEST(LargerInputs, NameTheScopeOrTheLengthThatBinds) {
   EXPECT_EQ(bound_of("(((t $ length) > 2) and ((t $ length) < 4))", {}), "");
 }
 
+TEST(LargerInputs, HaveNoArrayOfNegativeLength) {
+  const auto run = [](const std::string& test) {
+    const ScratchFile program(fmt::format(
+        "(((class N () ((bool m [(array int) s] [(array int) t] (begin (assume (and (s != null) "
+        "(t != null) (s != t) {})) true))))) (N m))",
+        test));
+    return heapsum({"run", program.name(), "--paths", "not-excluded"});
+  };
+  const std::string mark = "are left out of this path by --max-array-length";
+  EXPECT_FALSE(says(run("(((s $ length) + (t $ length)) = 2)"), mark));
+  EXPECT_TRUE(says(run("(((s $ length) + (t $ length)) = 4)"), mark));
+}
+
 TEST(LargerInputs, AreOnlyPossibleOnAMergedPath) {
   const std::string text = "heapsum run examples/lists/contains.javalite ";
   EXPECT_TRUE(says(shell(text), "larger inputs are left out of this path by --k 3\n"));
