@@ -164,6 +164,18 @@ TEST_F(Aimed, AClosedPairThatNeedsAFactDecidesNothing) {
   EXPECT_EQ(compare(kAccepting).exit_code, 5);
 }
 
+TEST_F(Aimed, AClosedPairWithAWritableFieldDecidesNothing) {
+  write("Pile", R"(public class Pile {
+  private static final class Node { int value; Node next; }
+  private Node top;
+  public int floor;
+  public void add(int value) { Node n = new Node(); n.value = value; n.next = top; top = n; }
+  public int take() { if (top == null) return @; int v = top.value; top = top.next; return v; }
+})",
+        "floor", "0");
+  EXPECT_TRUE(ends(compare(kAccepting), 5, "since callers can reach its fields or nodes"));
+}
+
 TEST_F(Aimed, TheReportBeginsWithAFailedInitializer) {
   write("Words", R"(public class Words {
   private static final ResourceBundle ALL = ResourceBundle.getBundle("words");

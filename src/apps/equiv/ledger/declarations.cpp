@@ -5,6 +5,9 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/analysis/jdk.hpp>
+#include <heapsum/classfile/signatures.hpp>
+
 #include "bytecode/writer.hpp"
 #include "java/callers.hpp"
 #include "java/entries.hpp"
@@ -90,6 +93,26 @@ std::vector<MemberName> exported_methods(const ClassFiles& files, const std::str
   return all;
 }
 
+/// The method throws only type variables of its own that nothing else mentions. javac infers RuntimeException for these
+/// [jls, 18.4].
+bool throws_only_inferred(const classfile::Method& m) {
+  const std::string_view signature = m.signature.value_or("");
+  const std::size_t clause = signature.find('^');
+  if (clause == std::string_view::npos) return false;
+  const auto variables = classfile::Signatures(signature).variables();
+  for (classfile::Signatures text(signature.substr(clause)); text.skip('^');) {
+    const auto thrown = text.next();
+    if (!thrown || !thrown->is_variable || signature.find("T" + thrown->name + ";") < clause ||
+        std::ranges::none_of(variables, [&](const auto& variable) {
+          return variable.first == thrown->name &&
+                 analysis::is_among(variable.second.name,
+                                    "java/lang/Exception java/lang/Throwable");
+        }))
+      return false;
+  }
+  return true;
+}
+
 std::string_view parameters_in(std::string_view descriptor) {
   return descriptor.substr(0, descriptor.find(')'));
 }
@@ -118,7 +141,9 @@ std::vector<OpenDeclaration> new_checked_exceptions(const ClassFiles& files,
   std::vector<OpenDeclaration> all;
   for (const MemberName& method : exported_methods(files, of)) {
     const auto now = files.after->hierarchy.method(of, method.name, method.descriptor);
-    if (!now) continue;
+    if (!now || throws_only_inferred(*now->method) ||
+        (method.name == "main" && method.descriptor == "([Ljava/lang/String;)V"))
+      continue;
     std::vector<std::string_view> known = files.before->declared(method)->exceptions;
     known.insert(known.end(), {"java/lang/RuntimeException", "java/lang/Error"});
     for (const std::string_view thrown : now->method->exceptions)

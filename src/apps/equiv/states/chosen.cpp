@@ -37,6 +37,11 @@ RowsOfClasses worth_searching(Versions& versions, const std::vector<Row>& rows) 
   return all;
 }
 
+/// No walk tries what a caller can do by writing a field.
+bool trusts_encapsulation(const BuiltRows& built) {
+  return std::ranges::count(built.grounds.trusted, "encapsulated", &report::TrustedFact::name) > 0;
+}
+
 std::string note_on_closed(const Table& pair, const Settings& settings, const BuiltRows& built) {
   std::string why;
   if (!built.hold_without_facts)
@@ -45,6 +50,8 @@ std::string note_on_closed(const Table& pair, const Settings& settings, const Bu
         "confirm it.";
   else if (built.has_helpers)
     why = " That does not decide its rows, since it calls no helper of the public methods.";
+  else if (trusts_encapsulation(built))
+    why = " That does not decide its rows, since callers can reach its fields or nodes.";
   else if (!settings.are_calls_accepted)
     why = " With --accept calls, that decides its rows.";
   return fmt::format("The pair of {} closes as with --inputs built. {}{}", pair.entry,
@@ -70,7 +77,7 @@ void add_chosen_pairs(Versions& versions, const Pooled& pooled, const Settings& 
   };
   const bool are_all_closed = std::ranges::all_of(built.rows, is_closed);
   const bool stand_in = are_all_closed && built.hold_without_facts && !built.has_helpers &&
-                        settings.are_calls_accepted;
+                        !trusts_encapsulation(built) && settings.are_calls_accepted;
   if (std::ranges::any_of(built.rows, is_closed))
     std::ranges::move(built.notes, std::back_inserter(versions.notes));
   if (are_all_closed) versions.suits_built_inputs = false;
