@@ -171,6 +171,18 @@ public void remove() { if (at == 0) throw new IllegalStateException(); all.remov
   EXPECT_TRUE(ends(run("check S.java --inputs built"), 10, "ConcurrentModificationException"));
 }
 
+TEST_F(Agreement, ADocumentedThrowInAPlainLoopIsABugOnlyIfItBlamesTheProtocol) {
+  const auto checked = [&](const std::string& thrown) {
+    write("S.java", list_with(fmt::format(R"(/** @throws {0} at a negative number */
+public boolean hasNext() {{ if (at < all.size() && all.get(at) < 0) throw new {0}(); return at < all.size(); }}
+public Integer next() {{ return all.get(at++); }})",
+                                          thrown)));
+    return run("check S.java --inputs built", 4'000'000);
+  };
+  EXPECT_TRUE(ends(checked("NumberFormatException"), 0, "refuses with NumberFormatException"));
+  EXPECT_TRUE(ends(checked("NoSuchElementException"), 10, "NoSuchElementException"));
+}
+
 TEST_F(Agreement, SeededCallsOfBuiltInputsRemoveOnlyAfterNext) {
   const std::string moves =
       "public boolean hasNext() { return at < all.size(); } public Integer next() { return "
@@ -211,6 +223,17 @@ TEST_F(Agreement, AProtectedConstructorIsUsedOnlyIfNothingPublicBuildsTheObject)
            0, "no bug found"));
   EXPECT_TRUE(ends(scanned("public S(S other) { name = other.name; }"), 10, "s.width()"));
   EXPECT_TRUE(ends(scanned(""), 10, "s.width()"));
+}
+
+TEST_F(Agreement, AProtectedConstructorIsScannedItselfAndBuildsWhatNoPublicOneCan) {
+  write(
+      "S.java",
+      "public class S { private int n; public S() { } protected S(int parts) { n = 9 / parts; } }");
+  EXPECT_TRUE(ends(run("scan S.java", 300'000), 10, "new S(0)"));
+  write("S.java",
+        "public class S { private static final class Key { } private int n; protected S() { }\n"
+        "public S(Key key) { n = key.hashCode(); } public int share(int k) { return 9 / k; } }");
+  EXPECT_TRUE(ends(run("scan S.java", 300'000), 10, "share(0)"));
 }
 
 TEST_F(Agreement, ToStringHidesAMethodOnlyInAPublicClass) {

@@ -47,18 +47,16 @@ bool is_placeholder(const ClassFile& c, const Method& m) {
   return false;
 }
 
-/// The constructor is for subclasses, since the class has a public way to build its first object.
-bool is_for_subclasses(const ClassFile& c, const Method& m) {
-  const auto is_public_producer = [&](const Method& other) {
+/// The class has a public way to build its first object.
+bool has_public_producer(const ClassFile& c) {
+  return std::ranges::any_of(c.methods, [&](const Method& other) {
     const auto& result = other.type->returns;
     return other.flags.is_public() && !other.flags.is_synthetic() &&
            (other.name == "<init>" || (other.flags.is_static() && result && !result->is_array() &&
                                        result->class_name == c.name)) &&
            std::ranges::count(other.type->parameters, c.name, &classfile::FieldType::class_name) ==
                0;
-  };
-  return m.name == "<init>" && m.flags.is_protected() &&
-         std::ranges::any_of(c.methods, is_public_producer);
+  });
 }
 
 /// Lower is better: the type itself, by its own class, from few and simple arguments.
@@ -153,8 +151,12 @@ bool Api::is_open(const ClassFile& c, const Method& m, std::string_view package)
       m.name.find('$') != std::string_view::npos || !is_named(c.name, package))
     return false;
   if (m.flags.is_public() && is_public(c)) return true;
-  if (access_ == Access::outermost && is_for_subclasses(c, m)) return false;
   return access_ != Access::public_only && package_of(c.name) == package && !inner_.contains(&m);
+}
+
+bool Api::is_for_subclasses(const Producer& p) const {
+  return access_ == Access::outermost && p.method != nullptr && p.method->name == "<init>" &&
+         p.method->flags.is_protected() && has_public_producer(*p.owner);
 }
 
 /// The methods of Object have no preconditions that a caller could establish.
@@ -250,6 +252,7 @@ const std::vector<Producer>& Api::open_producers(const std::string& type,
   for (const Producer& p : producers(type))
     if ((p.method != nullptr ? is_open(*p.owner, *p.method, package)
                              : is_named(p.owner->name, package)) &&
+        !is_for_subclasses(p) &&
         !(p.needs_receiver() && hierarchy_.is_below(std::string(p.owner->name), type)))
       at->second.push_back(p);
   return at->second;

@@ -20,7 +20,8 @@ std::optional<Refusal> refusal_of(const Throw& t) {
       (is("/UnsupportedOperationException") || (lacks_element && t.is_structure_empty)))
     return Refusal::no_element;
   if (t.is_documented) return Refusal::declared;
-  if (t.by == Throw::By::jdk && lacks_element && t.is_guarded) return Refusal::no_element;
+  if (t.by == Throw::By::jdk && lacks_element && t.is_guarded && t.follows_no_test)
+    return Refusal::no_element;
   return {};
 }
 

@@ -53,9 +53,12 @@ bool is_of_careful_iteration(const Surface& surface, const Move& call, const rep
          std::ranges::count_if(call.operands, is_no_second_instance) == 1;
 }
 
-/// The method has no branch, and calls the JDK itself.
-bool only_passes_on(const Move& call, const report::Cause& cause) {
-  const auto is_branch = [](const classfile::Instruction& i) { return !targets(i).empty(); };
+/// The method calls the JDK itself, and no branch begins or ends at or before this offset.
+bool is_straight(const Move& call, const report::Cause& cause, std::uint32_t up_to) {
+  const auto is_early = [&](std::uint32_t pc) { return pc <= up_to; };
+  const auto is_branch = [&](const classfile::Instruction& i) {
+    return !targets(i).empty() && (is_early(i.pc) || std::ranges::any_of(targets(i), is_early));
+  };
   const classfile::Method* m = call.member->method;
   return m != nullptr && m->code && std::ranges::count_if(cause.stack, is_of_program) == 1 &&
          std::ranges::none_of(m->code->instructions, is_branch);
@@ -89,12 +92,18 @@ bool holds_element(World& world, const Run& run, Location root) {
 
 Throw throw_of(World& world, const Start& start, const Run& run, const Move& call,
                const report::Cause& cause, const Blame& blame) {
+  constexpr std::uint32_t kEnd = ~std::uint32_t{0};
+  const auto own = std::ranges::find_if(cause.stack, is_of_program);
+  const std::uint32_t at = own == cause.stack.end() ? kEnd : own->instruction.value_or(kEnd);
+  const bool breaks_loop =
+      cause.is_of_plain_loop && blame.label != report::Label::rejected_argument;
   Throw t{.thrown = cause.thrown,
           .by = blame.by,
           .has_frame_of_program = std::ranges::any_of(cause.stack, is_of_program),
           .is_of_careful_iteration =
-              cause.is_of_plain_loop || is_of_careful_iteration(world.surface(), call, cause),
-          .only_passes_on = only_passes_on(call, cause),
+              breaks_loop || is_of_careful_iteration(world.surface(), call, cause),
+          .only_passes_on = is_straight(call, cause, kEnd),
+          .follows_no_test = is_straight(call, cause, at),
           .is_documented = blame.is_documented,
           .is_ignored = blame.is_ignored};
   if (t.by == Throw::By::program) return t;

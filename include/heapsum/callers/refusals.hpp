@@ -27,8 +27,9 @@ struct Throw {
   bool rejects_free_number = false, rejects_other_argument = false;
   bool has_checked_number = false;  // among the arguments
   bool is_structure_empty = false;
-  bool only_passes_on = false;  // the program has tested nothing before it calls the JDK
-  bool is_guarded = false;      // a query of the class tells the states in which the call throws
+  bool only_passes_on = false;   // the method has no branch, and calls the JDK itself
+  bool follows_no_test = false;  // the method has tested nothing before it calls the JDK itself
+  bool is_guarded = false;       // a query of the class tells the states in which the call throws
   bool is_documented = false, is_ignored = false;
 };
 
