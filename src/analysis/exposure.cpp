@@ -7,6 +7,7 @@
 
 #include "objects.hpp"
 #include "open_members.hpp"
+#include "widening.hpp"
 
 namespace heapsum::analysis {
 namespace {
@@ -24,7 +25,8 @@ bool has_plain_elements(std::string_view signature) {
                   (!type->arguments.empty() && std::ranges::all_of(type->arguments, is_plain)));
 }
 
-/// Traces the values that leave the program's code back to their objects.
+/// Traces the values that leave the program's code back to their objects. A trace misses aliases, so an object also counts as
+/// exposed if the code widens its class, and a declared type on some way out admits it.
 class Exposure {
  public:
   explicit Exposure(CallGraph& code) : code_(code) {}
@@ -34,7 +36,7 @@ class Exposure {
       if (code_.is_nameable(*k)) add_members(*k);
     for (const MethodPlace& m : code_.methods())
       for (const Point& at : points_of(m)) add_operands(at);
-    while (take_objects()) {
+    while (take_objects() || take_admitted()) {
     }
     return std::move(methods_);
   }
@@ -46,13 +48,17 @@ class Exposure {
 
   void add_members(const Klass& k) {
     for (const classfile::Field& f : k.file->fields)
-      if (is_open(f.flags)) trace_for(f).add_field(f);
+      if (is_open(f.flags)) {
+        trace_for(f).add_field(f);
+        outgoing_.add(f);
+      }
     for (const classfile::Method& m : k.file->methods)
       if (m.code && is_open(m.flags)) add_method({&k, &m});
   }
 
   void add_method(const MethodPlace& m) {
     trace_for(*m.method).add_result(m);
+    outgoing_.add_called(*m.method);
     std::size_t slot = m.method->flags.is_static() ? 0 : 1;
     for (const classfile::FieldType& type : m.method->type->parameters) {
       const Def given = parameter(std::exchange(slot, slot + type.slots()));
@@ -77,7 +83,10 @@ class Exposure {
     if (at.op() == Opcode::athrow) of_any_.add_operand(at, 0);
     if (!is_call(at.op())) return;
     const bool is_on_own = at.op() != Opcode::invokestatic && code_.is_own(at.called().owner.name);
-    if (!may_be_callers(at) && !is_undescribed(at) && !has_foreign_function(at)) return;
+    if (may_be_callers(at))
+      outgoing_.add_implemented(*code_.dispatch(at.called(), at.op()).resolved.value().method);
+    else if (!is_undescribed(at) && !has_foreign_function(at))
+      return;
     for (std::size_t word = is_on_own ? 1 : 0; word < code_.operands(at).size(); ++word)
       of_any_.add_operand(at, word);
   }
@@ -134,9 +143,26 @@ class Exposure {
     return !objects.empty();
   }
 
+  /// Returns whether a further class is exposed.
+  bool take_admitted() {
+    const std::size_t known = seen_.size();
+    for (const Klass* k : code_.classes())
+      if (!code_.is_nameable(*k) && outgoing_.admits(*k) &&
+          std::ranges::any_of(code_.hierarchy().above_of(k->name), [&](const Klass* above) {
+            return code_.is_own(above->name) && widened_.contains(above->name);
+          }))
+        expose(*k);
+    return seen_.size() > known;
+  }
+
   void expose(const Function& function) {
+    if (function.target->name == "<init>" && code_.is_own(function.target->owner.name))
+      expose(code_.hierarchy().find(std::string(function.target->owner.name)));
     for (const MethodPlace& body : code_.bodies(*function.target, function.call))
-      if (seen_.insert(body.method).second) trace_for(*body.method).add_result(body);
+      if (seen_.insert(body.method).second) {
+        trace_for(*body.method).add_result(body);
+        outgoing_.add_called(*body.method);
+      }
   }
 
   void expose(const Klass& of) {
@@ -147,6 +173,8 @@ class Exposure {
 
   CallGraph& code_;
   ObjectTrace of_any_{code_}, of_plain_{code_}, of_function_{code_};
+  OutgoingTypes outgoing_{code_.hierarchy()};
+  std::set<std::string_view> widened_ = widened_classes(code_);
   std::set<const void*> seen_{};  // classes, and bodies of functions
   std::set<const classfile::Method*> methods_{};
 };

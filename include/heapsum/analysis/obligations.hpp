@@ -21,7 +21,8 @@ std::vector<HandedOut> handed_out(Code& code);
 
 /// Returns the methods that others may run on objects of classes that callers cannot name. Beside those of handed_out(), these
 /// objects are the ones that the code throws, stores in a caller's container, or passes to a method that a caller may implement or
-/// that the table of the JDK does not describe.
+/// that the table of the JDK does not describe. They are also all that a declared type on the way to a caller admits, if the code
+/// handles them under a type that callers can name.
 std::set<const classfile::Method*> exposed_methods(CallGraph& code);
 
 /// Returns the methods of classes that callers cannot name, which a class that they can name inherits.
