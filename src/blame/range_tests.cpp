@@ -61,6 +61,19 @@ class ExtremeRun {
     });
   }
 
+  /// The result goes to a method such as `require`, which can throw and comes before the access.
+  [[nodiscard]] bool is_required(const Instruction& call, const InstructionTest& is_access) const {
+    return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
+      if (!classfile::is_call(i.opcode) || !called(file_, i).descriptor.ends_with(")V") ||
+          std::ranges::count(values_.arguments(i), &call, &analysis::ValueOrigin::producer) == 0)
+        return false;
+      const auto callee = analysis::direct_target(hierarchy_, called(file_, i));
+      return callee && reaches(i, is_access) &&
+             std::ranges::count(callee->method->code->instructions, Opcode::athrow,
+                                &Instruction::opcode) > 0;
+    });
+  }
+
   [[nodiscard]] bool reaches(const Instruction& from, const InstructionTest& is_goal) const {
     return std::ranges::any_of(steps_from(code_.index_of(from.pc)), [&](const Step& step) {
       return is_goal(code_.instructions[step.first]);
@@ -150,8 +163,8 @@ bool tests_both_ends(classfile::ClassPath& classes, const classfile::ClassFile& 
   const auto is_excluded = [&](const ExtremeRun& run) {
     return std::ranges::any_of(m.code->instructions, [&](const Instruction& call) {
       if (!run.result_of(call)) return false;
-      // The result may go to a method such as `require`.
-      if (!run.is_branched_on(call)) return small.result_of(call) == large.result_of(call);
+      if (!run.is_branched_on(call))
+        return small.result_of(call) == large.result_of(call) && run.is_required(call, is_access);
       return !run.reaches(call, is_access);
     });
   };

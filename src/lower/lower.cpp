@@ -206,10 +206,11 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   Invariants invariants(world);
   for (const std::string& invariant : start.assumed) {
     // Of several overloads, the one without parameters is the invariant, and the others are its recursions.
-    const bool has_descriptor = !parts(invariant).descriptor.empty();
-    const auto plain = find_entry(world, has_descriptor ? invariant : invariant + "()Z");
-    const auto place =
-        plain && !plain.value().method->flags.is_static() ? plain : find_entry(world, invariant);
+    auto place = find_entry(world, invariant);
+    if (!place && parts(invariant).descriptor.empty())
+      if (const auto plain = find_entry(world, invariant + "()Z");
+          plain && !plain.value().method->flags.is_static())
+        place = plain;
     if (!place) return Failure{place.error()};
     invariants.add(place.value());
     assumed.push_back(world.entry.asked(place.value(), parts(invariant).of));

@@ -11,6 +11,7 @@
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/archive.hpp>
+#include <heapsum/classfile/class_path.hpp>
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/programs/library.hpp>
@@ -59,15 +60,22 @@ std::string as_given(std::string said, const std::string& whole, const std::stri
   return said;
 }
 
-/// The source has no package, and uses another source in its folder.
+/// The source has no package, and uses another source in its folder, whose class is not on the given class path.
 bool names_neighbour(const Wanted& wanted, const fs::path& folder) {
   const auto text = read_text_file(wanted.program, TextKind::java, wanted.encoding);
   if (!text) return false;
   const jml::Uses uses = jml::uses_of(text.value());
+  const auto is_given = [&](const std::string& name) {
+    if (wanted.class_path.empty()) return false;
+    auto path = classfile::ClassPath::open(wanted.class_path, "");
+    if (!path) return false;
+    const auto found = std::move(path).value().bytes_of(name);
+    return found && found.value();
+  };
   const auto is_beside = [&](const std::string& name) {
     std::error_code missing;
     return name != fs::path(wanted.program).stem() &&
-           fs::exists(folder / (name + ".java"), missing);
+           fs::exists(folder / (name + ".java"), missing) && !is_given(name);
   };
   return uses.package.empty() && (std::ranges::any_of(uses.supertypes, is_beside) ||
                                   std::ranges::any_of(uses.others, is_beside));

@@ -51,6 +51,16 @@ TEST_F(NarrowRules, AClassBesideTheSourceIsLeftOutIfTheSourceDoesNotCompileWithI
   EXPECT_TRUE(ends(folder_.run("cd d && heapsum check T.java --replay off"), 0, warning));
 }
 
+TEST_F(NarrowRules, AClassOnTheGivenClassPathComesBeforeASourceBesideTheFile) {
+  folder_.write("lib/Rate.java", "public class Rate { public static int of() { return 0; } }");
+  folder_.write("d/Rate.java", "public class Rate { public static int of() { return 1; } }");
+  folder_.write("none/readme", "");
+  ASSERT_EQ(folder_.run(jdk_tool("javac") + " -d classes lib/Rate.java").exit_code, 0);
+  const std::string members = "public static int f() { return 7 / Rate.of(); }";
+  EXPECT_TRUE(ends(check(members, "-cp classes"), 10, "division by zero"));
+  EXPECT_TRUE(ends(check(members, "-cp none"), 0, "safe"));
+}
+
 constexpr const char* kCell =
     "private static final class Cell { int key; Cell next; public String toString() { return \"\" "
     "+ "
@@ -72,6 +82,39 @@ TEST_F(NarrowRules, TheAuditCountsAPrivateClassWhoseObjectsMayLeave) {
        "public void tell() { if (out != null) out.add(new Cell()); }",
        R"(public void log() { java.util.logging.Logger.getLogger("t").log(java.util.logging.Level.INFO, "{0}", new Cell()); })"})
     EXPECT_TRUE(ends(check(std::string(kCell) + exit), 5, "a caller can run it")) << exit;
+}
+
+constexpr const char* kJob =
+    "private static final class Job implements Runnable { static int of(int n) { return 1 / n; } "
+    "public void run() { of(0); } }";
+
+TEST_F(NarrowRules, APrivateObjectThatLeavesThroughAnAliasIsNeverSafe) {
+  for (const char* exit :
+       {"public static Runnable[][] grid() { Runnable[][] g = new Runnable[1][1]; "
+        "g[0][0] = new Job(); return g; }",
+        "public static Runnable[] copy() { Runnable[] to = new Runnable[1]; "
+        "System.arraycopy(new Job[] {new Job()}, 0, to, 0, 1); return to; }",
+        "public static Map<String, List<Runnable>> all() { Map<String, List<Runnable>> m = new "
+        "TreeMap<>(); m.computeIfAbsent(\"a\", k -> new ArrayList<>()).add(new Job()); return m; "
+        "}"})
+    EXPECT_TRUE(ends(check(std::string(kJob) + exit), 5, "a caller can run it")) << exit;
+  EXPECT_TRUE(ends(check(R"(
+    private static final class It implements Iterator<Integer> {
+      int left;
+      public boolean hasNext() { return true; }
+      public Integer next() { return 1 / left; }
+    }
+    public static Iterable<Integer> all() { return It::new; })"),
+                   5, "a caller can run it"));
+}
+
+TEST_F(NarrowRules, APrivateObjectStaysInsideIfItsClassIsNotWidenedOrNoResultAdmitsIt) {
+  for (const char* user :
+       {"private Job job; public void plan() { job = new Job(); } "
+        "public Object any() { return \"\"; }",
+        "public static int count(Comparator<? super String> order) { "
+        "List<Runnable> all = new ArrayList<>(); all.add(new Job()); return all.size(); }"})
+    EXPECT_TRUE(ends(check(std::string(kJob) + user), 0, "safe")) << user;
 }
 
 TEST_F(NarrowRules, APrivateObjectThatIsReturnedAsAnObjectIsChecked) {
@@ -102,6 +145,45 @@ TEST_F(NarrowRules, ATestThatLetsOneEndPassIsNoRangeCheck) {
     public static char early(int day) { return isLate(day) ? '?' : "MTWTFSS".charAt(day); }
     public static char other(int day) { return isMidweek(day) ? '?' : "MTWTFSS".charAt(day); })"),
                    0, "2 rejected arguments"));
+}
+
+TEST_F(NarrowRules, ATestWithoutABranchIsARangeCheckOnlyIfItsResultIsRequired) {
+  const std::string helpers = R"(
+    private static final int[] DAYS = {31, 28, 31};
+    private static boolean last;
+    private static boolean isMonth(int m) { return 0 <= m && m <= 11; }
+    private static void note(boolean b) { last = b; }
+    private static void require(boolean b) { if (!b) throw new IllegalArgumentException(); })";
+  EXPECT_TRUE(ends(scan(helpers + R"(
+    public static int stored(int m) { last = isMonth(m); return DAYS[m]; }
+    public static int noted(int m) { note(isMonth(m)); return DAYS[m]; }
+    public static int late(int m) { int d = DAYS[m]; require(isMonth(m)); return d; })"),
+                   0, "no bug found"));
+  EXPECT_TRUE(
+      ends(scan(helpers + "public static int days(int m) { require(isMonth(m)); return DAYS[m]; }"),
+           10, "1 bug"));
+}
+
+TEST_F(NarrowRules, AnInheritedOverloadDoesNotReplaceTheAssumedMethodOfAClass) {
+  const std::string members = R"(
+    public static class Base { public boolean ok() { return true; } }
+    public static class Sized extends Base {
+      int n;
+      static boolean ok(Sized s) { return s.n > 0; }
+      public int share() { return 9 / n; }
+    })";
+  EXPECT_TRUE(ends(check(members, "--include share --assume-method 'T$Sized.ok'"), 0, "safe"));
+}
+
+TEST_F(NarrowRules, AHashFunctionSpendsNoWorkOnLongerTurnsOfIntegers) {
+  work_ = 300'000;
+  EXPECT_TRUE(ends(check(R"(
+    public static int slot(int x, int y) {
+      int h = x * 1103515245 + 12345;
+      h = h * 1103515245 + y * 7919;
+      return 100 / ((h >>> 8) - 424242);
+    })"),
+                   10, "division by zero"));
 }
 
 TEST_F(NarrowRules, AClockOfTheJdkNeverChanges) {
