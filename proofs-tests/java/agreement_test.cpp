@@ -180,7 +180,9 @@ public Integer next() {{ return all.get(at++); }})",
     return run("check S.java --inputs built", 4'000'000);
   };
   EXPECT_TRUE(ends(checked("NumberFormatException"), 0, "refuses with NumberFormatException"));
-  EXPECT_TRUE(ends(checked("NoSuchElementException"), 10, "NoSuchElementException"));
+  for (const char* thrown :
+       {"NoSuchElementException", "IllegalStateException", "IndexOutOfBoundsException"})
+    EXPECT_TRUE(ends(checked(thrown), 10, thrown));
 }
 
 TEST_F(Agreement, SeededCallsOfBuiltInputsRemoveOnlyAfterNext) {
@@ -221,6 +223,7 @@ TEST_F(Agreement, AProtectedConstructorIsUsedOnlyIfNothingPublicBuildsTheObject)
   EXPECT_TRUE(
       ends(scanned("private S(int n) { name = \"\"; } public static S of() { return new S(1); }"),
            0, "no bug found"));
+  EXPECT_TRUE(ends(scanned("public S(UUID id) { name = \"\"; }"), 0, "no bug found"));
   EXPECT_TRUE(ends(scanned("public S(S other) { name = other.name; }"), 10, "s.width()"));
   EXPECT_TRUE(ends(scanned(""), 10, "s.width()"));
 }

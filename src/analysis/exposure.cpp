@@ -25,6 +25,16 @@ bool has_plain_elements(std::string_view signature) {
                   (!type->arguments.empty() && std::ranges::all_of(type->arguments, is_plain)));
 }
 
+/// Others can run only the methods that javac has generated, and these run no code of the program.
+bool is_plain_record(Code& code, const Klass& k) {
+  return k.super == "java/lang/Record" &&
+         std::ranges::all_of(k.file->fields, is_inert, &classfile::Field::type) &&
+         std::ranges::all_of(callable_on(code, k), [](const MethodPlace& m) {
+           return m.method->flags.is_final() &&
+                  is_among(m.method->name, "equals hashCode toString");
+         });
+}
+
 /// Traces the values that leave the program's code back to their objects. A trace misses aliases, so an object also counts as
 /// exposed if the code widens its class, and a declared type on some way out admits it.
 class Exposure {
@@ -147,7 +157,7 @@ class Exposure {
   bool take_admitted() {
     const std::size_t known = seen_.size();
     for (const Klass* k : code_.classes())
-      if (!code_.is_nameable(*k) && outgoing_.admits(*k) &&
+      if (!code_.is_nameable(*k) && outgoing_.admits(*k) && !is_plain_record(code_, *k) &&
           std::ranges::any_of(code_.hierarchy().above_of(k->name), [&](const Klass* above) {
             return code_.is_own(above->name) && widened_.contains(above->name);
           }))

@@ -83,12 +83,16 @@ void OutgoingTypes::add(const classfile::Field& field) {
 }
 
 void OutgoingTypes::add_called(const classfile::Method& method) {
-  classfile::Signatures text(method.signature.value_or(method.descriptor));
+  const std::string_view signature = method.signature.value_or(method.descriptor);
+  // `? super X` takes an X. Signatures drops that bound.
+  for (std::size_t at = 0; (at = signature.find("-L", at)) != std::string_view::npos;)
+    if (const auto bound = classfile::Signatures(signature.substr(++at)).next()) add_whole(*bound);
+  classfile::Signatures text(signature);
   text.variables();
   text.skip('(');
   while (const auto parameter = text.next()) {
     if (parameter->arguments.empty()) add_contents(*parameter);
-    // A wildcard does not let the method choose the class of what it puts in.
+    // Other wildcards do not let the method choose the class of what it puts in.
     for (const GenericType& argument : parameter->arguments)
       if (!argument.is_open && !argument.is_bound) add_whole(argument);
   }
@@ -108,15 +112,16 @@ bool OutgoingTypes::admits(const Klass& k) const {
                              [&](const Klass* above) { return names_.contains(above->name); });
 }
 
-/// The caller chooses the class of a type variable, so it is no hidden one.
+/// The caller chooses the class of a type variable, so it is no hidden one. But toArray fills an array with any class.
 void OutgoingTypes::add_whole(const GenericType& type) {
-  if (type.is_variable) return;
+  if (type.is_variable && type.dimensions > 0) names_.emplace(classfile::kObject);
+  if (type.is_variable || type.name == "java/lang/Class") return;
   names_.insert(type.is_open ? std::string(classfile::kObject) : type.name);
   add_contents(type);
 }
 
 void OutgoingTypes::add_contents(const GenericType& type) {
-  if (type.is_variable || type.is_open) return;
+  if (type.is_variable || type.is_open || type.name == "java/lang/Class") return;
   if (type.dimensions > 0) names_.insert(type.name);
   for (const GenericType& argument : type.arguments) add_whole(argument);
   const classfile::ClassFile* c = hierarchy_.find(type.name).file;

@@ -181,18 +181,22 @@ class Labeller::Rules {
   [[nodiscard]] bool breaks_plain_loop(const callers::Calls& calls) const {
     if (calls.empty() || !has_source_) return false;
     const Method* called = code_.method(cause_.stack.back());
-    if (called == nullptr || !blames_protocol()) return false;
+    if (called == nullptr) return false;
+    const bool removes = callers::iterator_call(*called) == callers::IteratorCall::removes;
+    if (!is("ConcurrentModificationException") && !is("NoSuchElementException") &&
+        !(removes && is("IllegalStateException")))
+      return false;
     classfile::Hierarchy hierarchy(code_.classes(), analysis::no_built_in);
     return callers::ends_in_plain_loop(hierarchy, calls, called->name);
   }
 
-  /// It is an exception by which an iterator says that its caller has broken the protocol.
-  [[nodiscard]] bool blames_protocol() const {
+  /// The iterator rejects its data by a documented throw of its own. The other exceptions speak of its position.
+  [[nodiscard]] bool rejects_data_in_loop() const {
     const Method* called = cause_.stack.empty() ? nullptr : code_.method(cause_.stack.back());
-    const bool removes =
-        called != nullptr && callers::iterator_call(*called) == callers::IteratorCall::removes;
-    return is("ConcurrentModificationException") || is("NoSuchElementException") ||
-           (removes && is("IllegalStateException"));
+    return called != nullptr && callers::iterator_call(*called) != callers::IteratorCall::removes &&
+           thrower() == callers::Throw::By::program && is_named_by_author() &&
+           !is("ConcurrentModificationException") && !is("NoSuchElementException") &&
+           !is("IllegalStateException") && !is("IndexOutOfBoundsException");
   }
 
   [[nodiscard]] bool is_named_by_author() const {
@@ -465,9 +469,7 @@ void Labeller::label(report::Defect& defect) const {
   if (!defect.cause) return;
   const Rules rules(*code_, *defect.cause);
   defect.label_reason = rules.rejection();
-  const bool is_loop_at_fault =
-      defect.cause->is_of_plain_loop &&
-      (!defect.cause->is_by_throw || rules.blames_protocol() || !rules.is_named_by_author());
+  const bool is_loop_at_fault = defect.cause->is_of_plain_loop && !rules.rejects_data_in_loop();
   if (!defect.label_reason.empty() &&
       (is_loop_at_fault || rules.breaks_plain_loop(defect.scenario.calls)))
     defect.label_reason.clear();

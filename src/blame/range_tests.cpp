@@ -21,6 +21,16 @@ using classfile::Opcode;
 
 constexpr int kDeepestTest = 3;
 
+/// The method, or one of the program that it calls, has a throw statement.
+bool can_throw(classfile::Hierarchy& hierarchy, const classfile::MethodRef& ref, int depth = 1) {
+  const auto callee = analysis::direct_target(hierarchy, ref);
+  return callee && std::ranges::any_of(callee->method->code->instructions, [&](const auto& i) {
+           return i.opcode == Opcode::athrow ||
+                  (depth < kDeepestTest && classfile::is_call(i.opcode) &&
+                   can_throw(hierarchy, called(*callee->owner->file, i), depth + 1));
+         });
+}
+
 /// Follows the paths of a method on which one parameter is beyond every number that the method compares it with.
 class ExtremeRun {
  public:
@@ -61,16 +71,18 @@ class ExtremeRun {
     });
   }
 
-  /// The result goes to a method such as `require`, which can throw and comes before the access.
+  /// Before the access, the result goes into `&`, or to a method such as `require` that can throw.
   [[nodiscard]] bool is_required(const Instruction& call, const InstructionTest& is_access) const {
+    const auto takes_result = [&](const Instruction& i) {
+      if (i.opcode == Opcode::iand)
+        return values_.operand(i, 0).producer == &call || values_.operand(i, 1).producer == &call;
+      return classfile::is_call(i.opcode) &&
+             std::ranges::count(values_.arguments(i), &call, &analysis::ValueOrigin::producer) >
+                 0 &&
+             can_throw(hierarchy_, called(file_, i));
+    };
     return std::ranges::any_of(code_.instructions, [&](const Instruction& i) {
-      if (!classfile::is_call(i.opcode) || !called(file_, i).descriptor.ends_with(")V") ||
-          std::ranges::count(values_.arguments(i), &call, &analysis::ValueOrigin::producer) == 0)
-        return false;
-      const auto callee = analysis::direct_target(hierarchy_, called(file_, i));
-      return callee && reaches(i, is_access) &&
-             std::ranges::count(callee->method->code->instructions, Opcode::athrow,
-                                &Instruction::opcode) > 0;
+      return takes_result(i) && reaches(i, is_access);
     });
   }
 

@@ -47,16 +47,23 @@ bool is_placeholder(const ClassFile& c, const Method& m) {
   return false;
 }
 
-/// The class has a public way to build its first object.
-bool has_public_producer(const ClassFile& c) {
-  return std::ranges::any_of(c.methods, [&](const Method& other) {
-    const auto& result = other.type->returns;
-    return other.flags.is_public() && !other.flags.is_synthetic() &&
-           (other.name == "<init>" || (other.flags.is_static() && result && !result->is_array() &&
-                                       result->class_name == c.name)) &&
-           std::ranges::count(other.type->parameters, c.name, &classfile::FieldType::class_name) ==
-               0;
-  });
+/// It is a protected constructor, and the class has a public way to build its first object from types that callers can name.
+bool is_for_subclasses(Api& api, const Producer& p) {
+  const ClassFile& c = *p.owner;
+  const auto is_at_hand = [&](const classfile::FieldType& type) {
+    return type.class_name != c.name &&
+           (type.class_name.empty() || classfile::is_of_the_runtime(type.class_name) ||
+            api.is_named(type.class_name, package_of(c.name)));
+  };
+  const auto is_public_producer = [&](const Method& m) {
+    const auto& result = m.type->returns;
+    return m.flags.is_public() && !m.flags.is_synthetic() &&
+           (m.name == "<init>" || (m.flags.is_static() && result && !result->is_array() &&
+                                   result->class_name == c.name)) &&
+           std::ranges::all_of(m.type->parameters, is_at_hand);
+  };
+  return p.method != nullptr && p.method->name == "<init>" && p.method->flags.is_protected() &&
+         std::ranges::any_of(c.methods, is_public_producer);
 }
 
 /// Lower is better: the type itself, by its own class, from few and simple arguments.
@@ -154,11 +161,6 @@ bool Api::is_open(const ClassFile& c, const Method& m, std::string_view package)
   return access_ != Access::public_only && package_of(c.name) == package && !inner_.contains(&m);
 }
 
-bool Api::is_for_subclasses(const Producer& p) const {
-  return access_ == Access::outermost && p.method != nullptr && p.method->name == "<init>" &&
-         p.method->flags.is_protected() && has_public_producer(*p.owner);
-}
-
 /// The methods of Object have no preconditions that a caller could establish.
 void Api::find_inner_methods() {
   std::set<const Method*> hidden;
@@ -252,7 +254,7 @@ const std::vector<Producer>& Api::open_producers(const std::string& type,
   for (const Producer& p : producers(type))
     if ((p.method != nullptr ? is_open(*p.owner, *p.method, package)
                              : is_named(p.owner->name, package)) &&
-        !is_for_subclasses(p) &&
+        !(access_ == Access::outermost && is_for_subclasses(*this, p)) &&
         !(p.needs_receiver() && hierarchy_.is_below(std::string(p.owner->name), type)))
       at->second.push_back(p);
   return at->second;

@@ -53,15 +53,29 @@ bool is_of_careful_iteration(const Surface& surface, const Move& call, const rep
          std::ranges::count_if(call.operands, is_no_second_instance) == 1;
 }
 
-/// The method calls the JDK itself, and no branch begins or ends at or before this offset.
-bool is_straight(const Move& call, const report::Cause& cause, std::uint32_t up_to) {
-  const auto is_early = [&](std::uint32_t pc) { return pc <= up_to; };
-  const auto is_branch = [&](const classfile::Instruction& i) {
-    return !targets(i).empty() && (is_early(i.pc) || std::ranges::any_of(targets(i), is_early));
-  };
+/// The method calls the JDK itself, and none of its instructions meets the test.
+bool calls_jdk_without(const Move& call, const report::Cause& cause, const auto& test) {
   const classfile::Method* m = call.member->method;
   return m != nullptr && m->code && std::ranges::count_if(cause.stack, is_of_program) == 1 &&
-         std::ranges::none_of(m->code->instructions, is_branch);
+         std::ranges::none_of(m->code->instructions, test);
+}
+
+bool only_passes_on(const Move& call, const report::Cause& cause) {
+  return calls_jdk_without(call, cause,
+                           [](const classfile::Instruction& i) { return !targets(i).empty(); });
+}
+
+/// No branch begins or ends before the failing call, and no method of the program runs before it.
+bool follows_no_test(const Move& call, const report::Cause& cause) {
+  const auto own = std::ranges::find_if(cause.stack, is_of_program);
+  if (own == cause.stack.end()) return false;
+  const auto is_early = [&](std::uint32_t pc) { return pc <= own->instruction.value_or(pc); };
+  return calls_jdk_without(call, cause, [&](const classfile::Instruction& i) {
+    if (classfile::is_call(i.opcode) && i.opcode != classfile::Opcode::invokedynamic)
+      return i.pc != own->instruction && is_early(i.pc) &&
+             !classfile::is_of_the_runtime(called(*call.member->owner, i).owner.name);
+    return !targets(i).empty() && (is_early(i.pc) || std::ranges::any_of(targets(i), is_early));
+  });
 }
 
 }  // namespace
@@ -92,9 +106,6 @@ bool holds_element(World& world, const Run& run, Location root) {
 
 Throw throw_of(World& world, const Start& start, const Run& run, const Move& call,
                const report::Cause& cause, const Blame& blame) {
-  constexpr std::uint32_t kEnd = ~std::uint32_t{0};
-  const auto own = std::ranges::find_if(cause.stack, is_of_program);
-  const std::uint32_t at = own == cause.stack.end() ? kEnd : own->instruction.value_or(kEnd);
   const bool breaks_loop =
       cause.is_of_plain_loop && blame.label != report::Label::rejected_argument;
   Throw t{.thrown = cause.thrown,
@@ -102,8 +113,8 @@ Throw throw_of(World& world, const Start& start, const Run& run, const Move& cal
           .has_frame_of_program = std::ranges::any_of(cause.stack, is_of_program),
           .is_of_careful_iteration =
               breaks_loop || is_of_careful_iteration(world.surface(), call, cause),
-          .only_passes_on = is_straight(call, cause, kEnd),
-          .follows_no_test = is_straight(call, cause, at),
+          .only_passes_on = only_passes_on(call, cause),
+          .follows_no_test = follows_no_test(call, cause),
           .is_documented = blame.is_documented,
           .is_ignored = blame.is_ignored};
   if (t.by == Throw::By::program) return t;

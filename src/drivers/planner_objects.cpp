@@ -85,10 +85,6 @@ std::vector<const Producer*> Planner::producers_of(const std::string& type, Effo
   std::ranges::stable_partition(all, [&](const Producer* p) {
     return p->needs_receiver() || !takes_raw_parts({p->owner, p->method}, type);
   });
-  for (const Producer& p : api_.producers(type))
-    if (effort.depth == 0 && !is_sampled() && p.yields == type && api_.is_for_subclasses(p) &&
-        api_.is_open(*p.owner, *p.method, package_))
-      all.push_back(&p);
   return all;
 }
 
@@ -108,9 +104,7 @@ Planner::Value Planner::object(const std::string& type, Effort effort) {
       const bool is_raw = takes_raw_parts({p->owner, p->method}, type);
       const bool is_needless =
           p->needs_receiver() ? has_direct && (is_raw || !takes_all) : is_raw && has_whole;
-      if (is_needless || (has_direct && api_.is_for_subclasses(*p)) ||
-          !produce(*p, slot, effort.inner()))
-        return false;
+      if (is_needless || !produce(*p, slot, effort.inner())) return false;
       has_direct |= !p->needs_receiver();
       has_whole |= !p->needs_receiver() && !is_raw;
       return true;

@@ -207,7 +207,9 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   for (const std::string& invariant : start.assumed) {
     // Of several overloads, the one without parameters is the invariant, and the others are its recursions.
     auto place = find_entry(world, invariant);
-    if (!place && parts(invariant).descriptor.empty())
+    const bool is_recursion = place && !place.value().method->flags.is_static() &&
+                              !place.value().method->type->parameters.empty();
+    if ((!place || is_recursion) && parts(invariant).descriptor.empty())
       if (const auto plain = find_entry(world, invariant + "()Z");
           plain && !plain.value().method->flags.is_static())
         place = plain;

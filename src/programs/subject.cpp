@@ -60,22 +60,23 @@ std::string as_given(std::string said, const std::string& whole, const std::stri
   return said;
 }
 
+bool is_on_class_path(const Wanted& wanted, const std::string& name) {
+  if (wanted.class_path.empty()) return false;
+  auto path = classfile::ClassPath::open(wanted.class_path, "");
+  if (!path) return false;
+  const auto found = std::move(path).value().bytes_of(name);
+  return found && found.value();
+}
+
 /// The source has no package, and uses another source in its folder, whose class is not on the given class path.
 bool names_neighbour(const Wanted& wanted, const fs::path& folder) {
   const auto text = read_text_file(wanted.program, TextKind::java, wanted.encoding);
   if (!text) return false;
   const jml::Uses uses = jml::uses_of(text.value());
-  const auto is_given = [&](const std::string& name) {
-    if (wanted.class_path.empty()) return false;
-    auto path = classfile::ClassPath::open(wanted.class_path, "");
-    if (!path) return false;
-    const auto found = std::move(path).value().bytes_of(name);
-    return found && found.value();
-  };
   const auto is_beside = [&](const std::string& name) {
     std::error_code missing;
     return name != fs::path(wanted.program).stem() &&
-           fs::exists(folder / (name + ".java"), missing) && !is_given(name);
+           fs::exists(folder / (name + ".java"), missing) && !is_on_class_path(wanted, name);
   };
   return uses.package.empty() && (std::ranges::any_of(uses.supertypes, is_beside) ||
                                   std::ranges::any_of(uses.others, is_beside));
@@ -116,10 +117,17 @@ struct JavacRun {
 JavacRun first_accepted(const Wanted& wanted, const std::vector<std::string>& sources,
                         const std::string& text, const std::string& into) {
   const std::vector<std::string> paths = lookup_paths(wanted, into);
+  const auto is_given = [&](const fs::path& file) {
+    return file.filename() != fs::path(wanted.program).filename() &&
+           is_on_class_path(wanted, file.stem().string());
+  };
   const auto compile = [&](const std::string& path) {
     Compilation what{wanted.program, sources, path, into};
     // The folder is not on the class path of the analysis, so a class file in it would be missing there.
-    if (paths.size() > 1 && path == paths.front()) what.options = {"-Xprefer:source"};
+    // But the option would also replace the classes of the given class path.
+    if (paths.size() > 1 && path == paths.front() &&
+        std::ranges::none_of(java_files_in(fs::absolute(wanted.program).parent_path()), is_given))
+      what.options = {"-Xprefer:source"};
     return JavacRun{path, compile_with_library(wanted, what, text, wanted.class_path)};
   };
   JavacRun with_folder = compile(paths.front());

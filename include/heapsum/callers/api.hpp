@@ -64,8 +64,6 @@ class Api {
   bool is_named(std::string_view name, std::string_view package);
   /// A caller in the package may call the method.
   bool is_open(const classfile::ClassFile& c, const classfile::Method& m, std::string_view package);
-  /// It is a protected constructor beside a public way to build the object. A caller uses it only if no other way works.
-  [[nodiscard]] bool is_for_subclasses(const Producer& p) const;
   /// Returns the members that yield the type or a subtype, the most direct first. Not all of them need be open.
   const std::vector<Producer>& producers(const std::string& type);
   /// Returns those of them that a caller in the package can use without having such an object already.

@@ -138,6 +138,7 @@ const std::vector<Case> kPairs = {
     {"InferredException", kList, "public void clear() { a.clear(); }", "public <X extends Exception> void clear() throws X { a.clear(); }", 0, "equivalent"},
     {"ExceptionOfAnArgument", kList, "public <X extends Exception> void clear(X x) { a.clear(); }", "public <X extends Exception> void clear(X x) throws X { a.clear(); }", 5, "checked exception java.lang.Exception"},
     {"ExceptionOfMain", kList, "public static void main(String[] s) { }", "public static void main(String[] s) throws IOException { }", 0, "equivalent"},
+    {"ExceptionOfAnInstanceMain", kList, "public void main(String[] s) { }", "public void main(String[] s) throws IOException { }", 5, "checked exception java.io.IOException"},
     {"UncheckedException", kList, "public void clear() { a.clear(); }", "public void clear() throws IllegalStateException { a.clear(); }", 0, "equivalent"},
     {"ObjectsAsGenericArray", kList, "public T[] all(T[] like) { return a.toArray(Arrays.copyOf(like, 0)); }", "public T[] all(T[] like) { return (T[]) a.toArray(); }", 10, "ClassCastException", "--inputs built"},
     {"SerializedField", kSerial, kAdd, "private int added; public void add(T x) { a.add(x); added = 1; }", 0, "serialization is not compared", "--inputs built"},

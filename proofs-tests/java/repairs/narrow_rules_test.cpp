@@ -59,6 +59,10 @@ TEST_F(NarrowRules, AClassOnTheGivenClassPathComesBeforeASourceBesideTheFile) {
   const std::string members = "public static int f() { return 7 / Rate.of(); }";
   EXPECT_TRUE(ends(check(members, "-cp classes"), 10, "division by zero"));
   EXPECT_TRUE(ends(check(members, "-cp none"), 0, "safe"));
+  folder_.write("d/Help.java", "public class Help { public static int seven() { return 7; } }");
+  EXPECT_TRUE(
+      ends(check("public static int f() { return Help.seven() / Rate.of(); }", "-cp classes"), 10,
+           "division by zero"));
 }
 
 constexpr const char* kCell =
@@ -92,6 +96,9 @@ TEST_F(NarrowRules, APrivateObjectThatLeavesThroughAnAliasIsNeverSafe) {
   for (const char* exit :
        {"public static Runnable[][] grid() { Runnable[][] g = new Runnable[1][1]; "
         "g[0][0] = new Job(); return g; }",
+        "public static void drain(List<? super Runnable> to) { Runnable[][] g = new "
+        "Runnable[1][1]; "
+        "g[0][0] = new Job(); if (to != null) to.add(g[0][0]); }",
         "public static Runnable[] copy() { Runnable[] to = new Runnable[1]; "
         "System.arraycopy(new Job[] {new Job()}, 0, to, 0, 1); return to; }",
         "public static Map<String, List<Runnable>> all() { Map<String, List<Runnable>> m = new "
@@ -162,6 +169,11 @@ TEST_F(NarrowRules, ATestWithoutABranchIsARangeCheckOnlyIfItsResultIsRequired) {
   EXPECT_TRUE(
       ends(scan(helpers + "public static int days(int m) { require(isMonth(m)); return DAYS[m]; }"),
            10, "1 bug"));
+  EXPECT_TRUE(ends(scan(helpers + R"(
+    private static void need(boolean b) { require(b); }
+    public static int days(int m) { need(isMonth(m)); return DAYS[m]; }
+    public static int both(int m, int n) { return isMonth(m) & isMonth(n) ? DAYS[m] : 0; })"),
+                   10, "2 bugs"));
 }
 
 TEST_F(NarrowRules, AnInheritedOverloadDoesNotReplaceTheAssumedMethodOfAClass) {

@@ -38,10 +38,10 @@ auto nodes_in(const guard::Terms& terms, std::span<const Formula> formulas) {
   return seen;
 }
 
-/// More effort lets linear integers decide sums with small factors. On the operators of a hash function it is wasted.
+/// More effort lets linear integers decide sums with small factors and divisors. On the operators of a hash function it is wasted.
 bool has_only_sums(const guard::Terms& terms, std::span<const Formula> formulas) {
   using enum guard::NumberKind;
-  constexpr std::int64_t kLargestFactor = 1024;
+  constexpr std::int64_t kLargestFactor = 65'536;
   const auto is_small = [](guard::NumberTerm t) {
     return t.is_literal() && -kLargestFactor <= t.value() && t.value() <= kLargestFactor;
   };
@@ -49,6 +49,7 @@ bool has_only_sums(const guard::Terms& terms, std::span<const Formula> formulas)
     if (!n.is_number) return true;
     const guard::NumberNode& node = terms.number_node(n.index);
     if (node.kind == multiply) return is_small(node.left) || is_small(node.right);
+    if (node.kind == divide) return is_small(node.right);
     return node.kind == symbol || node.kind == add || node.kind == subtract ||
            node.kind == if_then_else || node.kind == convert || node.kind == absolute;
   });

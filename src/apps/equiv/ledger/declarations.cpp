@@ -142,7 +142,8 @@ std::vector<OpenDeclaration> new_checked_exceptions(const ClassFiles& files,
   for (const MemberName& method : exported_methods(files, of)) {
     const auto now = files.after->hierarchy.method(of, method.name, method.descriptor);
     if (!now || throws_only_inferred(*now->method) ||
-        (method.name == "main" && method.descriptor == "([Ljava/lang/String;)V"))
+        (method.name == "main" && now->method->flags.is_static() &&
+         method.descriptor == "([Ljava/lang/String;)V"))
       continue;
     std::vector<std::string_view> known = files.before->declared(method)->exceptions;
     known.insert(known.end(), {"java/lang/RuntimeException", "java/lang/Error"});
