@@ -495,6 +495,10 @@ bool Labeller::is_documented(const Cause& cause) const {
   return Rules(*code_, cause).is_named_by_author();
 }
 
+bool Labeller::rejects_data(const Cause& cause) const {
+  return cause.is_of_plain_loop && Rules(*code_, cause).rejects_data_in_loop();
+}
+
 bool Labeller::has_source(const Cause::Frame& frame) const {
   return code_->outline(frame.owner) != nullptr;
 }

@@ -106,8 +106,7 @@ bool holds_element(World& world, const Run& run, Location root) {
 
 Throw throw_of(World& world, const Start& start, const Run& run, const Move& call,
                const report::Cause& cause, const Blame& blame) {
-  const bool breaks_loop =
-      cause.is_of_plain_loop && blame.label != report::Label::rejected_argument;
+  const bool breaks_loop = cause.is_of_plain_loop && !blame.rejects_data;
   Throw t{.thrown = cause.thrown,
           .by = blame.by,
           .has_frame_of_program = std::ranges::any_of(cause.stack, is_of_program),

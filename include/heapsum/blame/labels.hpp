@@ -37,6 +37,8 @@ class Labeller {
   [[nodiscard]] analysis::Parameters parameters_behind(const report::Cause& cause) const;
   /// `throws` or `@throws` names the exception.
   [[nodiscard]] bool is_documented(const report::Cause& cause) const;
+  /// An iterator in a plain loop rejects its data, by a documented throw of its own.
+  [[nodiscard]] bool rejects_data(const report::Cause& cause) const;
   [[nodiscard]] bool has_source(const report::Cause::Frame& frame) const;
   /// An annotation or comment silences the line of the defect, or of a call that leads there.
   [[nodiscard]] bool is_suppressed(const report::Cause& cause) const;

@@ -146,6 +146,7 @@ struct Blame {
   analysis::Parameters sources{};  // of the outermost call; the failing operand comes from them
   bool is_documented = false, is_ignored = false;
   callers::Throw::By by = callers::Throw::By::jvm;
+  bool rejects_data = false;  // an iterator does so, by a documented throw in a plain loop
 };
 
 /// The new version of a pair. Its classes have the names of twins.hpp.

@@ -46,8 +46,12 @@ closure::Evidence StateSearcher::search(closure::Request request, task::Deadline
 }
 
 closure::Blame StateSearcher::blame(const report::Cause& cause) const {
-  return {label(cause), labeller_.parameters_behind(cause), labeller_.is_documented(cause),
-          labeller_.is_suppressed(cause), labeller_.thrower_of(cause)};
+  return {label(cause),
+          labeller_.parameters_behind(cause),
+          labeller_.is_documented(cause),
+          labeller_.is_suppressed(cause),
+          labeller_.thrower_of(cause),
+          labeller_.rejects_data(cause)};
 }
 
 closure::Replayed StateSearcher::example(const drivers::Driver& driver, const closure::Site& site) {
