@@ -254,7 +254,7 @@ const std::vector<Producer>& Api::open_producers(const std::string& type,
   for (const Producer& p : producers(type))
     if ((p.method != nullptr ? is_open(*p.owner, *p.method, package)
                              : is_named(p.owner->name, package)) &&
-        !(access_ == Access::outermost && is_for_subclasses(*this, p)) &&
+        (access_ != Access::outermost || !is_for_subclasses(*this, p)) &&
         !(p.needs_receiver() && hierarchy_.is_below(std::string(p.owner->name), type)))
       at->second.push_back(p);
   return at->second;
