@@ -4,23 +4,27 @@
 
 A mutant that differs within the printed bound must not exit with 0, a partial claim must be true, and printed calls must differ.
 heapsum runs without its walks, so that they hide no fault of the search. They get only the differences that the search missed.
+With --chosen, `equiv --fail-on bug` has to choose that search itself, and every second mutant has a caller beside it.
+Only the passes are judged then, since the report also has the rows of single methods, whose calls are not Java.
 """
 import argparse
 import os
 import random
 import re
 import shutil
+import subprocess
 import sys
 import tempfile
 from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 
-from planted import (SUBJECTS, WRITE, Answer, Mutant, Question, Witness, answer_of, bound_of, compiled, in_all_lengths, java,
-                     mutants_of, parser_of, questions_about_larger_bound, questions_about_part, swaps, with_fuel, with_length,
-                     witnesses_of, write_source)
+from planted import (JAVAC, SUBJECTS, WRITE, Answer, Mutant, Question, Witness, answer_of, bound_of, compiled, in_all_lengths,
+                     java, mutants_of, parser_of, questions_about_larger_bound, questions_about_part, swaps, with_fuel,
+                     with_length, witnesses_of, write_source)
 
 BUILT = ["--inputs", "built", "-j", "1", "--timeout", "0"]
+CHOSEN = ["--fail-on", "bug", "--accept", "k,unwind,arrays,calls", "-j", "1", "--timeout", "0", "--max-work", "4000000"]
 SKIPPED = r"^import|\b(class|public|LENGTH)\b"
 LINKS = [(WRITE, ";"), (r"(?<=  )[\w.]+\([^;]*\);", ";"), (r"(?<= = )[\w.]*(?:next|prev|left|right|head|tail|top);", "null;"),
          (r"\.next\b", ".next.next"), *swaps((".prev", ".next"), ("left", "right"), ("head", "tail"), ("First(", "Last("))]
@@ -91,6 +95,16 @@ def faults_of_claims(answers: dict[int, Answer], differences: dict[int, Witness]
     print(f"{len(partial)} partial claims")
 
 
+def add_caller(n: int, mutant: Mutant, folder: Path) -> None:
+    """Both versions get the same class, which calls each public method of X that has no parameters."""
+    names = dict.fromkeys(re.findall(r"^    public (?!static)[^(=]+ (\w+)\(\)", mutant.source, re.MULTILINE))
+    methods = " ".join(f"public static void {name}(X x) {{ x.{name}(); }}" for name in names)
+    source = write_source(folder / "callers", f"m{n}", "Caller", f"public class Caller {{ {methods} }}")
+    old, new = folder / f"{n}/old", folder / f"{n}/new"
+    subprocess.run([*JAVAC, "-cp", old, "-d", old, source], check=True, capture_output=True)
+    shutil.copy(old / f"m{n}/Caller.class", new / f"m{n}")
+
+
 def judge(mutants: dict[int, Mutant], folder: Path, options: argparse.Namespace) -> list[tuple[int, str]]:
     """Returns the wrong answers."""
     def equiv(binary: str, n: int, *words: str) -> Answer:
@@ -101,11 +115,18 @@ def judge(mutants: dict[int, Mutant], folder: Path, options: argparse.Namespace)
 
     found = witnesses_of((Question(str(n)) for n in mutants), str(folder / "judged"), "Differences")
     differences = {int(question.subject): one for question, some in found.items() for one in some}
-    alone = {n: equiv(options.binary, n, *BUILT, "--second-opinion", "off") for n in mutants}
+    if options.chosen:
+        for n in list(mutants)[1::2]:
+            add_caller(n, mutants[n], folder)
+    first_options = CHOSEN if options.chosen else [*BUILT, "--second-opinion", "off"]
+    alone = {n: equiv(options.binary, n, *first_options) for n in mutants}
     counts = Counter((n in differences, answer.code) for n, answer in alone.items())
     for differs, words in ((True, "differ on the JVM"), (False, "do not differ on the JVM")):
         print(f"{words}: {counts[differs, 10]} different, {counts[differs, 5]} open, {counts[differs, 0]} closed")
-    faults = [*faults_of_claims(alone, differences, folder), *faults_of_calls(alone, folder)]
+    faults = list(faults_of_claims(alone, differences, folder))
+    if options.chosen:
+        return faults
+    faults += faults_of_calls(alone, folder)
     walked = {n: equiv(options.binary, n, *BUILT) for n in differences if alone[n].code != 10}
     missed = [n for n, answer in walked.items() if answer.code != 10]
     print(f"with walks: {len(walked) - len(missed)} of the other {len(walked)} are different")
@@ -120,6 +141,7 @@ def judge(mutants: dict[int, Mutant], folder: Path, options: argparse.Namespace)
 def main() -> int:
     parser = parser_of(__doc__, 300)
     parser.add_argument("--release", help="an earlier heapsum, whose default equiv must show no difference that is missed")
+    parser.add_argument("--chosen", action="store_true", help="pass --fail-on bug and --accept calls, and not --inputs built")
     options = parser.parse_args()
     files = sorted(SUBJECTS.glob("tables/*/new/X.java" if options.tables else "pairs/*/new/X.java"))
     pool = [mutant for file in files for mutant in mutants_of(file, CHANGES, SKIPPED)]

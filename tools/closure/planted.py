@@ -12,6 +12,7 @@ from typing import Any
 HERE = Path(__file__).resolve().parent
 SUBJECTS = HERE.parents[1] / "proofs-tests/java/closure"
 JUDGES = sorted(HERE.glob("*.java"))
+JAVAC = ["javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-g", "-nowarn"]
 LENGTHS = [8, 21, 22, 31, 64, 128]  # of the arrays in the folder `tables`
 ANY_SIZE = 1000  # no sequence of a judge gets there
 WRITE = r"(?:(?<=  )|(?<=\) )|(?<=else ))[\w.]+(?:\[[^;=]+\])?(?: [-+]?= [^;]+|\+\+|--);"
@@ -69,7 +70,7 @@ def write_source(folder: Path, package: str, name: str, source: str) -> Path:
 
 def compiled(groups: dict[int, list[Path]], folder: Path, *options: str) -> list[int]:
     """Compiles the groups of files into the folder, and returns those without an error."""
-    javac = ["javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-g", "-nowarn", "-Xmaxerrs", "10000", "-d", str(folder)]
+    javac = [*JAVAC, "-Xmaxerrs", "10000", "-d", str(folder)]
     while groups:
         run = subprocess.run([*javac, *options, *JUDGES, *(file for files in groups.values() for file in files)],
                              capture_output=True, text=True, check=False)
