@@ -30,8 +30,12 @@ bool is_plain_record(Code& code, const Klass& k) {
   return k.super == "java/lang/Record" &&
          std::ranges::all_of(k.file->fields, is_inert, &classfile::Field::type) &&
          std::ranges::all_of(callable_on(code, k), [](const MethodPlace& m) {
+           // A generated method only passes its operands to an invokedynamic.
+           const std::vector<Point> body = points_of(m);
+           const std::size_t operands = 1 + m.method->type->parameters.size();
            return m.method->flags.is_final() &&
-                  is_among(m.method->name, "equals hashCode toString");
+                  is_among(m.method->name, "equals hashCode toString") &&
+                  body.size() == operands + 2 && body[operands].op() == Opcode::invokedynamic;
          });
 }
 

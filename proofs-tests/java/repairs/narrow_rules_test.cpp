@@ -124,6 +124,15 @@ TEST_F(NarrowRules, APrivateObjectStaysInsideIfItsClassIsNotWidenedOrNoResultAdm
     EXPECT_TRUE(ends(check(std::string(kJob) + user), 0, "safe")) << user;
 }
 
+TEST_F(NarrowRules, APrivateRecordIsAuditedOnlyIfItHasAMethodOfItsOwn) {
+  const std::string grid =
+      "public static Object[][] grid() { Object[][] g = new Object[1][1]; g[0][0] = new P(0); "
+      "return g; } private record P(int n) ";
+  EXPECT_TRUE(ends(check(grid + R"({ public final String toString() { return "" + 1 / n; } })"), 5,
+                   "a caller can run it"));
+  EXPECT_TRUE(ends(check(grid + "{ }"), 0, "safe"));
+}
+
 TEST_F(NarrowRules, APrivateObjectThatIsReturnedAsAnObjectIsChecked) {
   const std::string peek = "public Object peek() { return top; }";
   EXPECT_TRUE(ends(check(kCell + peek), 10, "null dereference: this.next.key"));
