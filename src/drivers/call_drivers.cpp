@@ -194,14 +194,6 @@ class TracePlanner {
     return Expression{on.text + "." + callee.name.name, callee.result, on.code};
   }
 
-  /// An expression has no branches, so a false result fails as a divisor.
-  static Expression asserted(const Expression& call) {
-    Expression test{"assert " + call.text, "I", {{.kind = Operation::Kind::integer, .number = 1}}};
-    test.append(call);
-    test.code.push_back({Operation::Kind::plain, Opcode::idiv});
-    return test;
-  }
-
   [[nodiscard]] std::string element_class() const {
     return elements_ == ElementClass::integer ? "java/lang/Integer" : "java/lang/String";
   }

@@ -39,6 +39,11 @@ class MethodPlanner final : public Planner {
   void note_arguments(const Member& callee, const Object& on,
                       const std::vector<Expression>& arguments, Effort effort) override;
 
+  // planner_invariants.cpp
+  std::optional<Expression> call_of_invariant(const java::KeptInvariant& kept, const Object& on);
+  /// Assumes the kept invariants in the setup and asserts them otherwise. Returns false if no field leads to their object.
+  bool add_invariants(const Object& on, Role role);
+
   // planner_results.cpp
   void add_last_call(const Expression& call, const Object& on);
   Expression add_result(const ValueType& type, Expression call);

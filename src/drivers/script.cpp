@@ -193,6 +193,14 @@ std::vector<const Statement*> chosen_statements(const Script& script, const jvm:
   return all;
 }
 
+/// An expression has no branches, so a false result fails as a divisor.
+Expression asserted(const Expression& call) {
+  Expression test{"assert " + call.text, "I", {{.kind = Operation::Kind::integer, .number = 1}}};
+  test.append(call);
+  test.code.push_back({Operation::Kind::plain, classfile::Opcode::idiv});
+  return test;
+}
+
 bool has_line(const Script& script, const Statement& s) {
   if (s.kind == Statement::Kind::assignment)
     return script.slots[s.slot].kind != Slot::Kind::expression;

@@ -68,6 +68,9 @@ struct Expression {
   }
 };
 
+/// Returns an expression that fails unless the call returns true.
+Expression asserted(const Expression& call);
+
 struct Statement;
 using Block = std::vector<Statement>;
 

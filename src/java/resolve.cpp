@@ -6,6 +6,7 @@
 #include <heapsum/lower/origin.hpp>
 
 #include "hash_codes.hpp"
+#include <heapsum/syntax/keeping.hpp>
 
 namespace heapsum::java {
 
@@ -149,10 +150,7 @@ namespace {
 
 KeptInvariant kept_by(const JavaView& view, syntax::ExprId assertion) {
   const syntax::Program& program = view.program();
-  const syntax::ExprId condition = std::get<syntax::Assert>(program[assertion].node).condition;
-  const auto* guarded = std::get_if<syntax::Or>(&program[condition].node);
-  const auto& call =
-      std::get<syntax::Invoke>(program[guarded != nullptr ? guarded->right : condition].node);
+  const syntax::Invoke& call = syntax::invariant_call(program, assertion);
   const syntax::Method& method = program[call.target];
   const std::uint32_t begin = program[assertion].where.begin;
   KeptInvariant kept{view.names().classes.at(program[method.owner].name),
@@ -161,7 +159,12 @@ KeptInvariant kept_by(const JavaView& view, syntax::ExprId assertion) {
   for (syntax::ExprId operand : call.of_class ? call.arguments : std::vector{call.object}) {
     if (const auto* widened = std::get_if<syntax::Convert>(&program[operand].node))
       operand = widened->operand;
-    kept.operands.push_back(std::get<syntax::Variable>(program[operand].node).slot.index());
+    if (const auto* narrowed = std::get_if<syntax::Cast>(&program[operand].node))
+      operand = narrowed->object;
+    const auto* variable = std::get_if<syntax::Variable>(&program[operand].node);
+    kept.operands.push_back(variable == nullptr ? KeptInvariant::kOuter
+                            : variable->name == syntax::kResultOfEntry ? KeptInvariant::kResult
+                                                                       : variable->slot.index());
   }
   return kept;
 }
@@ -184,7 +187,7 @@ Scenario scenario_of(const JavaView& view, const semantics::InputHeap& input) {
     call.arguments.push_back({lower::source_variable(parameter.name), view.type(type),
                               value_of(input.arguments[i], kind_of(type.kind))});
   }
-  for (const syntax::ExprId assertion : program.kept)
+  for (const syntax::ExprId assertion : program.keeping.assertions)
     scenario.kept.push_back(kept_by(view, assertion));
   return scenario;
 }

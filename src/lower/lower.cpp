@@ -12,6 +12,7 @@
 #include <heapsum/models/models.hpp>
 #include <heapsum/syntax/contract.hpp>
 #include <heapsum/syntax/parse.hpp>
+#include <heapsum/syntax/reach.hpp>
 
 #include "abstract_models.hpp"
 #include "attributes.hpp"
@@ -162,6 +163,28 @@ void limit_input_classes(World& world, const Wish& wish) {
                      ends_lowering);
 }
 
+/// javac stores the outer object of an inner one in a field this$0, or this$1 one level deeper.
+std::optional<syntax::Keeps> with_outer_fields(std::optional<syntax::Keeps> keeps,
+                                               const JavaNames& names) {
+  if (!keeps) return keeps;
+  for (const auto& [lowered, field] : names.fields)
+    if (field.name.starts_with("this$")) keeps->outer_fields.insert(lowered);
+  return keeps;
+}
+
+/// Returns the assumptions in the models of Any.assume and its like. All others state facts about the input.
+std::set<syntax::ExprId> assumptions_of_user(const syntax::Program& program,
+                                             const JavaNames& names) {
+  std::set<syntax::ExprId> all;
+  for (const syntax::Method& m : program.methods)
+    if (const auto owner = names.classes.find(program[m.owner].name);
+        owner != names.classes.end() && !owner->second.starts_with("java/") &&
+        may_be_lowered_as("assume", m.name))
+      for (const syntax::ExprId e : syntax::subexpressions(program, m.body))
+        if (std::holds_alternative<syntax::Assume>(program[e].node)) all.insert(e);
+  return all;
+}
+
 /// With the bodies that methods have, or with none. There is no result after the deadline, or with too many input classes.
 std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& classes,
                                                      const Start& start, const Demand& demand,
@@ -254,7 +277,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   world.entry.start_with_new(program);
   if (start.input_use == InputUse::counted)
     names.facts_of_whole_input = assume_facts_of_whole_input(program, world.kept.readers());
-  if (const auto wrong = syntax::assume_all(program, assumed, start.unfit))
+  if (const auto wrong = syntax::assume_all(program, assumed, start.unfit, with_outer_fields(start.keeps, names)))
     return Failure{refused(*wrong)};
   world.entry.start_fresh(program);
   program.entry_called = parts(start.entry).method;
@@ -264,6 +287,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   if (!checked) return Failure{no_javalite(checked.error(), source)};
   program = with_attributes(std::move(checked).value());
   invariants.mark_pure(program);
+  if (start.keeps) program.keeping.own_assumptions = assumptions_of_user(program, names);
   // The search for inputs that satisfy an invariant knows no regions.
   if (assumed.empty()) world.elements.separate(program, names);
   return OnDemand{

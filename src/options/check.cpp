@@ -92,6 +92,12 @@ void settle_labels(const CLI::App& check, Check& into) {
     into.how.failing = labels.failing;
 }
 
+void settle_keeping(const CLI::App& check, Check& into) {
+  const CLI::Option* fail_on = check.get_option_no_throw("--fail-on");
+  into.how.excuses_refusals = fail_on == nullptr || fail_on->count() == 0;
+  into.what.keeps->may_excuse_errors = into.how.failing || !into.how.ignored.empty();
+}
+
 void settle_built_inputs(const CLI::App& check, Check& into) {
   const auto refuse = [](bool is_given, const char* other) {
     if (is_given)
@@ -207,9 +213,10 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
                       : "the entry's class; for Java, every class of the file");
   add_merge(check, into.how.how);
   add_invariant(check, into.how.how);
-  check.add_flag("--keeps", into.what.keeps_invariants,
-                 "Check that each method keeps the invariants of --assume-method: assert them when "
-                 "it returns");
+  check.add_flag_callback(
+      "--keeps", [&into] { into.what.keeps.emplace(); },
+      "Check that each method keeps the invariants of --assume-method: assert them wherever a "
+      "caller gets an object back");
   add_contracts(check, into.what);
   add_bounds_of_check(check, into.how, flags);
   add_property(check, into);
@@ -240,10 +247,10 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
   check.final_callback([&check, &into, &flags] {
     check_methods(check, into.how.how, into.what.entry, into.of_class);
     check_invariant(into.what, into.how.how);
-    if (into.what.keeps_invariants && into.what.assumed.empty())
+    if (into.what.keeps && into.what.assumed.empty())
       throw CLI::ValidationError(
           "--keeps: no invariant is assumed\n  hint: --assume-method C.m names it");
-    if (into.what.keeps_invariants && (into.how.has_built_inputs || into.find_invariants))
+    if (into.what.keeps && (into.how.has_built_inputs || into.find_invariants))
       throw CLI::ValidationError(
           "--keeps cannot be combined with --inputs built or --find-invariants, which assert "
           "invariants themselves");
@@ -254,6 +261,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
     into.how.may_merge = leaves_merging_open(check, into.how.how);
     into.how.admits_all_calls = admits_all_calls(check);
     if (check.get_option_no_throw("--fail-on") != nullptr) settle_labels(check, into);
+    if (into.what.keeps) settle_keeping(check, into);
     if (into.how.has_built_inputs) settle_built_inputs(check, into);
     if (into.checks_laws && (!programs::may_be_java(into.what.program) || into.find_invariants))
       throw CLI::ValidationError(

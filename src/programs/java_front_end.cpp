@@ -10,7 +10,6 @@
 #include <heapsum/programs/deadline.hpp>
 #include <heapsum/programs/omitted_fields.hpp>
 #include <heapsum/report/java_front_end.hpp>
-#include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/children.hpp>
 #include <heapsum/syntax/standard.hpp>
 
@@ -179,7 +178,6 @@ Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_sec
 Target java_target(const Wanted& wanted, lower::Lowered lowered) {
   Target target{.file = wanted.program, .program = std::move(lowered.program)};
   target.assumed = assumed_of(target.program, wanted);
-  if (wanted.keeps_invariants) syntax::keep_invariants(target.program);
   target.java = std::move(lowered.names);
   target.purpose = wanted.purpose;
   target.encoding = wanted.encoding;

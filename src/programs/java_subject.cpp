@@ -4,9 +4,11 @@
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
+#include <set>
 
 #include <fmt/format.h>
 
+#include <heapsum/analysis/code.hpp>
 #include <heapsum/assumptions/facts.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/callers/api.hpp>
@@ -64,6 +66,56 @@ std::string whole_entry(const std::string& entry, const std::string& in,
   const std::string simple = java.substr(java.rfind('.') + 1);
   const std::string of = method.substr(0, method.rfind('.'));
   return (of == simple ? java : binary_name(of, in, classes)) + entry.substr(of.size());
+}
+
+/// Returns the class in which an invariant without a class is looked for: the entry's if it has the method, else the innermost
+/// class around it that has, else the only one of its file.
+std::string class_of_invariant(const std::string& invariant, const std::string& in,
+                               const std::vector<std::string>& beside,
+                               classfile::ClassPath& classes) {
+  const std::string name = invariant.substr(0, invariant.find('('));
+  const auto has_it = [&](std::string of) {
+    for (std::set<std::string> seen; seen.insert(of).second;) {
+      if (declares(classes, of, name)) return true;
+      if (const auto c = classes.find(of); c && c.value() != nullptr)
+        of = c.value()->super_name.value_or(classfile::kObject);
+    }
+    return false;
+  };
+  if (name.find('.') != std::string::npos) return in;
+  for (std::string of = in;; of.resize(of.rfind('$'))) {
+    if (has_it(of)) return of;
+    if (of.find('$') == std::string::npos) break;
+  }
+  const auto declares_it = [&](const std::string& of) { return declares(classes, of, name); };
+  const std::set<std::string> others(beside.begin(), beside.end());
+  return std::ranges::count_if(others, declares_it) == 1
+             ? *std::ranges::find_if(others, declares_it)
+             : in;
+}
+
+/// A caller gets a new object from it, which must satisfy an invariant of --keeps.
+bool must_establish(const classfile::ClassFile& c, const classfile::Method& m, const Wanted& wanted,
+                    const std::vector<std::string>& beside, classfile::ClassPath& classes) {
+  const std::string own(c.name);
+  const auto is_about_it = [&](const std::string& invariant) {
+    const std::string whole =
+        whole_entry(invariant, class_of_invariant(invariant, own, beside, classes), classes);
+    const std::string method = whole.substr(0, whole.find('('));
+    std::string owner = method.substr(0, method.rfind('.'));
+    std::ranges::replace(owner, '.', '/');
+    const auto file = classes.find(owner);
+    if (!file || file.value() == nullptr) return false;
+    classfile::Hierarchy hierarchy(classes, analysis::no_built_in);
+    return std::ranges::any_of(file.value()->methods, [&](const classfile::Method& one) {
+      if (one.name != method.substr(method.rfind('.') + 1)) return false;
+      if (!one.flags.is_static()) return hierarchy.is_below(own, owner);
+      return one.type->parameters.size() == 1 && !one.type->parameters[0].class_name.empty() &&
+             hierarchy.is_below(own, std::string(one.type->parameters[0].class_name));
+    });
+  };
+  return wanted.keeps && m.name == "<init>" && !c.flags.is_abstract() &&
+         std::ranges::any_of(wanted.assumed, is_about_it);
 }
 
 constexpr std::string_view kMain = "main([Ljava/lang/String;)V";
@@ -216,7 +268,8 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
   start.named_classes = wanted_.named_classes;
   if (wanted_.entry.empty() && wanted_.assumed.empty() && !is_main) start.facts = &facts();
   for (const std::string& m : wanted_.assumed)
-    start.assumed.push_back(whole_entry(m, in, classes_));
+    start.assumed.push_back(whole_entry(m, class_of_invariant(m, in, beside_, classes_), classes_));
+  start.keeps = wanted_.keeps;
   for (const Contracted& file : contracted_)
     if (method != nullptr && file.is_specification() && &file != contracts_of(owner))
       std::ranges::move(invariants_of_arguments(file, *method, classes_),
@@ -308,7 +361,8 @@ std::vector<JavaSubject::Method> JavaSubject::methods() {
     const bool is_usual = is_nameable_outside(*found.value()) || !has_obligations(file, name_);
     const bool is_callable =
         is_usual && !m.flags.is_private() &&
-        (!m.name.starts_with('<') || (wanted_.all_classes && takes_input(*found.value(), m)));
+        (!m.name.starts_with('<') || (wanted_.all_classes && takes_input(*found.value(), m)) ||
+         must_establish(*found.value(), m, wanted_, beside_, classes_));
     if (role == EntryRole::none || (role != EntryRole::obliged && !is_callable)) continue;
     Method one{fmt::format("{}{}", m.name, m.descriptor), !m.flags.is_static()};
     if (role == EntryRole::undeclared) one.missing_in = file->source.name();

@@ -12,7 +12,6 @@
 #include <heapsum/base/unicode.hpp>
 #include <heapsum/programs/build_files.hpp>
 #include <heapsum/programs/text.hpp>
-#include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/parse.hpp>
 #include <heapsum/syntax/racket.hpp>
 
@@ -144,15 +143,14 @@ std::string load_error(const std::vector<Diagnostic>& wrong, const Source& sourc
 Result<Target, std::string> javalite_target(const Wanted& wanted, const Source& source,
                                             const std::string& entry, Unfit unfit) {
   const auto contracts = contracts_of(wanted);
-  auto program = syntax::load(source, entry, wanted.assumed, unfit, contracts);
+  auto program = syntax::load(source, entry, wanted.assumed, unfit, contracts, wanted.keeps);
   if (!program) return Failure{load_error(program.error(), source, wanted)};
   Target target{.file = wanted.program, .program = std::move(program).value()};
   target.assumed = assumed_of(target.program, wanted);
-  if (wanted.keeps_invariants) syntax::keep_invariants(target.program);
   if (std::string wrong = set_regions(target, wanted.regions); !wrong.empty())
     return Failure{std::move(wrong)};
   if (target.program.by_contract.empty()) return target;
-  auto code = syntax::load(source, entry, wanted.assumed, unfit, syntax::ByContract{});
+  auto code = syntax::load(source, entry, wanted.assumed, unfit, syntax::ByContract{}, wanted.keeps);
   if (!code) return Failure{rendered(code.error(), source)};
   target.code = std::make_shared<const syntax::Program>(std::move(code).value());
   return target;

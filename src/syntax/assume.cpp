@@ -15,6 +15,7 @@
 #include <heapsum/syntax/standard.hpp>
 
 #include "classes/declared.hpp"
+#include "invariant_calls.hpp"
 
 namespace heapsum::syntax {
 
@@ -50,7 +51,9 @@ std::string assumable_methods(const Program& program) {
 
 class Assumer {
  public:
-  Assumer(Program& program, const std::string& invariant) : program_(program) {
+  Assumer(Program& program, const std::string& invariant,
+          const std::map<std::string, std::string>& outer_fields)
+      : program_(program), outer_fields_(outer_fields) {
     const std::size_t dot = invariant.rfind('.');
     class_ = invariant.substr(0, dot);
     method_ = dot == std::string::npos ? std::string{} : invariant.substr(dot + 1);
@@ -72,15 +75,10 @@ class Assumer {
                      "static one takes those that "
                      "it is about"};
     where_ = program_[entry->body].where;
-    Method made = *entry;
-    made.contract = {};
-    made.kind = entry->kind == Method::Kind::of_class ? entry->kind : Method::Kind::instance;
-    made.name =
-        free_method_name(program_, fmt::format("{}-where-{}", program_.entry_method, method_));
-    if (auto refused = is_static ? assume_static(made, *asked) : assume(made)) return refused;
-    finish(std::move(made));
-    return {};
+    return is_static ? assume_static(*entry, *asked) : assume(*entry);
   }
+
+  std::vector<ExprId> take() { return std::move(steps_); }
 
  private:
   [[nodiscard]] const Method* find_method(const std::string& in, const std::string& name) const {
@@ -102,18 +100,47 @@ class Assumer {
 
   /// Of the receiver and of each argument that is one of the class, unless it is null.
   std::optional<Refusal> assume(const Method& entry) {
-    if (entry.kind == Method::Kind::instance && is_below(program_.entry_class, class_))
-      steps_.push_back(add(Assume{asked_of("this")}));
+    if (entry.kind != Method::Kind::of_class && is_below(program_.entry_class, class_))
+      steps_.push_back(asked_of("this"));
+    if (entry.kind != Method::Kind::of_class) assume_of_outer();
     for (const Parameter& p : entry.parameters) {
       if (!is_below(p.type.name, class_)) continue;
       const ExprId given = add(Variable{p.name});
       const ExprId none = add(Equal{given, add(Null{})});
       const ExprId holds = asked_of(p.name);
-      steps_.push_back(add(Assume{add(Or{none, holds})}));
+      steps_.push_back(add(Or{none, holds}));
     }
     if (!steps_.empty()) return {};
     return Refusal{
         fmt::format("no argument of {} is of class {}", shown_entry(), class_), {}, true};
+  }
+
+  /// Returns the field in which objects of the class have their outer object, or null.
+  [[nodiscard]] const Field* outer_field(const std::string& of) const {
+    for (const Class* c : above(program_, of))
+      if (const auto name = outer_fields_.find(c->name); name != outer_fields_.end())
+        if (const auto f = std::ranges::find(c->fields, name->second, &Field::name);
+            f != c->fields.end())
+          return &*f;
+    return nullptr;
+  }
+
+  void assume_of_outer() {
+    std::vector<const Field*> path;
+    for (const Field* f = outer_field(program_.entry_class);
+         f != nullptr && std::ranges::count(path, f) == 0; f = outer_field(f->type.name)) {
+      path.push_back(f);
+      if (!is_below(f->type.name, class_)) continue;
+      const auto outer = [&] {
+        ExprId object = add(Variable{"this"});
+        for (const Field* step : path) object = add(ReadField{object, step->name});
+        return object;
+      };
+      ExprId holds = add(Invoke{outer(), method_, {}});
+      for (; !path.empty(); path.pop_back())
+        holds = add(Or{add(Equal{outer(), add(Null{})}), holds});
+      return steps_.push_back(holds);
+    }
   }
 
   [[nodiscard]] std::string shown_entry() const {
@@ -138,7 +165,7 @@ class Assumer {
       arguments.push_back(add(Variable{std::move(fitting[0])}));
     }
     const ExprId on = add(Variable{class_});
-    steps_.push_back(add(Assume{add(Invoke{on, method_, std::move(arguments)})}));
+    steps_.push_back(add(Invoke{on, method_, std::move(arguments)}));
     return {};
   }
 
@@ -173,41 +200,83 @@ class Assumer {
         fmt::format("call the parameter {}", fmt::join(names, " or "))};
   }
 
-  void finish(Method made) {
-    const bool is_static = made.kind == Method::Kind::of_class;
-    const ExprId on = add(Variable{is_static ? program_.entry_class : "this"});
-    std::vector<ExprId> arguments;
-    for (const Parameter& p : made.parameters) arguments.push_back(add(Variable{p.name}));
-    std::ranges::copy(steps_, std::back_inserter(program_.assumptions));
-    steps_.push_back(add(Invoke{on, program_.entry_method, arguments}));
-    if (!program_.after_assuming) program_.after_assuming = steps_.back();
-    made.body = add(Begin{steps_});
-    if (program_.entry_called.empty()) program_.entry_called = program_.entry_method;
-    made.role = Method::Role::wrapper;
-    program_.entry_method = made.name;
-    program_.methods.push_back(std::move(made));
-    const auto in = std::ranges::find(program_.classes, program_.entry_class, &Class::name);
-    in->methods.emplace_back(program_.methods.size() - 1);
-  }
-
   Program& program_;
+  const std::map<std::string, std::string>& outer_fields_;
   std::string class_, method_;
   Span where_{};
   std::vector<ExprId> steps_{};
 };
 
+ExprId add_at_entry(Program& program, Node node) {
+  const MethodId entry = *declared_method(program, program.entry_class, program.entry_method);
+  program.exprs.push_back({std::move(node), program[program[entry].body].where});
+  return ExprId(program.exprs.size() - 1);
+}
+
+std::optional<Refusal> assume_one(Program& program, const std::string& invariant,
+                                  const std::map<std::string, std::string>& outer_fields) {
+  const auto conditions = conditions_on_operands(program, invariant, outer_fields);
+  if (!conditions) return conditions.error();
+  if (conditions.value().empty()) return {};  // there is no entry, and check_types says so
+  std::vector<ExprId> steps;
+  for (const ExprId condition : conditions.value())
+    steps.push_back(add_at_entry(program, Assume{condition}));
+  std::ranges::copy(steps, std::back_inserter(program.assumptions));
+  steps.push_back(call_of_entry(program));
+  if (!program.after_assuming) program.after_assuming = steps.back();
+  wrap_entry(program, "where-" + invariant.substr(invariant.rfind('.') + 1),
+             add_at_entry(program, Begin{std::move(steps)}));
+  return {};
+}
+
 }  // namespace
 
+Result<std::vector<ExprId>, Refusal> conditions_on_operands(
+    Program& program, const std::string& invariant,
+    const std::map<std::string, std::string>& outer_fields) {
+  Assumer assumer(program, invariant, outer_fields);
+  if (auto refusal = assumer.run()) return Failure{*std::move(refusal)};
+  return assumer.take();
+}
+
+ExprId call_of_entry(Program& program) {
+  const Method& entry =
+      program[*declared_method(program, program.entry_class, program.entry_method)];
+  const bool is_static = entry.kind == Method::Kind::of_class;
+  const ExprId on = add_at_entry(program, Variable{is_static ? program.entry_class : "this"});
+  std::vector<ExprId> arguments;
+  for (const Parameter& p : entry.parameters)
+    arguments.push_back(add_at_entry(program, Variable{p.name}));
+  return add_at_entry(program, Invoke{on, program.entry_method, arguments});
+}
+
+void wrap_entry(Program& program, const std::string& purpose, ExprId body) {
+  Method made = program[*declared_method(program, program.entry_class, program.entry_method)];
+  made.contract = {};
+  made.kind = made.kind == Method::Kind::of_class ? made.kind : Method::Kind::instance;
+  made.name = free_method_name(program, fmt::format("{}-{}", program.entry_method, purpose));
+  made.body = body;
+  made.role = Method::Role::wrapper;
+  if (program.entry_called.empty()) program.entry_called = program.entry_method;
+  program.entry_method = made.name;
+  program.methods.push_back(std::move(made));
+  const auto in = std::ranges::find(program.classes, program.entry_class, &Class::name);
+  in->methods.emplace_back(program.methods.size() - 1);
+}
+
 std::optional<Refusal> assume_before_entry(Program& program, const std::string& invariant) {
-  return Assumer(program, invariant).run();
+  return assume_one(program, invariant, {});
 }
 
 std::optional<Refusal> assume_all(Program& program, const std::vector<std::string>& invariants,
-                                  Unfit unfit) {
+                                  Unfit unfit, const std::optional<Keeps>& keeps) {
+  const std::vector<bool> is_asserted =
+      keeps ? keep_all(program, invariants, *keeps) : std::vector<bool>(invariants.size());
   for (std::size_t i = 0; i < invariants.size(); ++i) {
-    auto wrong = assume_before_entry(program, invariants[i]);
-    if (wrong && (!wrong->is_unfit || unfit == Unfit::wrong)) return wrong;
-    if (wrong) program.unfit.push_back(i);
+    auto wrong = assume_one(program, invariants[i], keeps.value_or(Keeps{}).outer_fields);
+    if (!wrong || (wrong->is_unfit && is_asserted[i])) continue;
+    if (!wrong->is_unfit || unfit == Unfit::wrong) return wrong;
+    program.unfit.push_back(i);
   }
   return {};
 }

@@ -1,77 +1,177 @@
 // SPDX-License-Identifier: Apache-2.0
-// Asserts the assumed invariants again after the entry. The program has its types already, so the new expressions get theirs here.
+#include <heapsum/syntax/keeping.hpp>
+
 #include <heapsum/base/check.hpp>
-#include <heapsum/syntax/assumptions.hpp>
-#include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/reach.hpp>
+
+#include "classes/declared.hpp"
+#include "invariant_calls.hpp"
 
 namespace heapsum::syntax {
 namespace {
 
-constexpr Type kTruth{Type::Kind::boolean};
-
-ExprId appended(Program& program, Expr e) {
-  program.exprs.push_back(std::move(e));
-  return ExprId(program.exprs.size() - 1);
+std::pair<std::string, std::string> class_and_method(const std::string& invariant) {
+  const std::size_t dot = invariant.rfind('.');
+  return {invariant.substr(0, dot), dot == std::string::npos ? "" : invariant.substr(dot + 1)};
 }
 
-/// An assumption calls the invariant on variables, and may first test one for null.
-ExprId copy_at(Program& program, ExprId of, Span where) {
-  Expr e = program[of];
-  e.where = where;
-  const auto copy = [&](ExprId& part) { part = copy_at(program, part, where); };
-  if (auto* call = std::get_if<Invoke>(&e.node)) {
-    copy(call->object);
-    std::ranges::for_each(call->arguments, copy);
-  } else if (auto* either = std::get_if<Or>(&e.node)) {
-    copy(either->left);
-    copy(either->right);
-  } else if (auto* equal = std::get_if<Equal>(&e.node)) {
-    copy(equal->left);
-    copy(equal->right);
-  } else if (auto* conversion = std::get_if<Convert>(&e.node)) {
-    copy(conversion->operand);
+/// Builds `(var T result := (try call (finally assertions…)) in (begin assertions of the result… result))`.
+class Keeper {
+ public:
+  Keeper(Program& program, MethodId entry, const Keeps& keeps)
+      : program_(program),
+        entry_(program[entry]),
+        keeps_(keeps),
+        where_(program.is_from_class_files() ? program[entry_.body].where : entry_.where) {}
+
+  /// Returns whether the invariant is about some object.
+  bool add_invariant(const std::string& invariant) {
+    const auto [of, name] = class_and_method(invariant);
+    const std::optional<MethodId> method = declared_method(program_, of, name);
+    const auto conditions = conditions_on_operands(program_, invariant, keeps_.outer_fields);
+    // Any other mistake is reported where the invariant is assumed.
+    if (!method || (!conditions && !conditions.error().is_unfit)) return false;
+    const std::size_t before = program_.keeping.assertions.size();
+    if (conditions)
+      for (const ExprId condition : conditions.value()) at_exit_.push_back(asserted(condition));
+    add_for_result(of, program_[*method]);
+    return program_.keeping.assertions.size() > before;
   }
-  return appended(program, std::move(e));
-}
 
-/// The assertion stands where the invariant is declared.
-ExprId assertion_of(Program& program, ExprId assumption) {
-  const ExprId condition = std::get<Assume>(program[assumption].node).condition;
-  const auto* guarded = std::get_if<Or>(&program[condition].node);
-  const Method& invariant =
-      program[std::get<Invoke>(program[guarded != nullptr ? guarded->right : condition].node)
-                  .target];
-  const Span where =
-      program.is_from_class_files() ? program[invariant.body].where : invariant.where;
-  const ExprId holds = copy_at(program, condition, where);
-  const ExprId assertion = appended(program, {Assert{holds, Duty::invariant}, where, kTruth});
-  program.kept.push_back(assertion);
-  return assertion;
+  void finish() {
+    if (program_.keeping.assertions.empty()) return;
+    const bool throws = has([](const Throw&) { return true; });
+    std::vector<ExprId> steps = throws ? tests_of_emptiness() : std::vector<ExprId>{};
+    ExprId value = call_of_entry(program_);
+    std::vector<ExprId> rest = at_exit_;
+    if (!rest.empty() && (throws || keeps_.may_excuse_errors)) {
+      value = add(Try{value, {}, add(Begin{std::exchange(rest, {})})});
+      program_.keeping.attempt = value;
+    }
+    rest.insert(rest.end(), of_result_.begin(), of_result_.end());
+    rest.push_back(result());
+    steps.push_back(add(Let{entry_.result, kResultOfEntry, value, add(Begin{std::move(rest)})}));
+    wrap_entry(program_, "keeping", add(Begin{std::move(steps)}));
+  }
+
+ private:
+  ExprId add(Node node) {
+    program_.exprs.push_back({std::move(node), where_});
+    return ExprId(program_.exprs.size() - 1);
+  }
+  ExprId result() { return add(Variable{kResultOfEntry}); }
+  ExprId asserted(ExprId condition) {
+    return program_.keeping.assertions.emplace_back(add(Assert{condition, Duty::invariant}));
+  }
+
+  template <typename Test>
+  [[nodiscard]] bool has(const Test& test) const {
+    const auto passes = [&](const auto& node) {
+      if constexpr (std::is_invocable_v<Test, decltype(node)>) return test(node);
+      return false;
+    };
+    return std::ranges::any_of(program_.exprs,
+                               [&](const Expr& e) { return std::visit(passes, e.node); });
+  }
+
+  /// A result of a supertype may be any stored element, which nothing was assumed of. It counts where the code allocates one.
+  void add_for_result(const std::string& owner, const Method& invariant) {
+    const bool is_static = invariant.kind == Method::Kind::of_class;
+    if (is_static && invariant.parameters.size() != 1) return;
+    const std::string of = is_static ? invariant.parameters[0].type.name : owner;
+    const std::string& declared = entry_.result.name;
+    if (declared_class(program_, of) == nullptr) return;
+    ExprId object = result(), is_other = add(Equal{result(), add(Null{})});
+    if (!is_below(program_, declared, of)) {
+      if ((declared != "Object" && !is_below(program_, of, declared)) ||
+          !has([&](const New& e) { return is_below(program_, e.class_name, of); }))
+        return;
+      object = add(Cast{of, object});
+      is_other = add(Not{add(InstanceOf{result(), of})});
+    }
+    const ExprId holds = is_static ? add(Invoke{add(Variable{owner}), invariant.name, {object}})
+                                   : add(Invoke{object, invariant.name, {}});
+    of_result_.push_back(asserted(add(Or{is_other, holds})));
+  }
+
+  /// A throw may be excused if only an empty structure has it. So each path decides which links of the receiver are null.
+  std::vector<ExprId> tests_of_emptiness() {
+    std::vector<ExprId> tests;
+    if (entry_.kind == Method::Kind::of_class) return tests;
+    for (const Class* c : above(program_, program_.entry_class))
+      for (const Field& f : c->fields) {
+        const Class* node = declared_class(program_, f.type.name);
+        const auto is_link = [&](const Field& g) { return g.type.name == f.type.name; };
+        if (node == nullptr || f.is_ghost || std::ranges::none_of(node->fields, is_link)) continue;
+        const ExprId link = add(ReadField{add(Variable{"this"}), f.name});
+        tests.push_back(add(And{add(Equal{link, add(Null{})}), add(Boolean{true})}));
+      }
+    return tests;
+  }
+
+  Program& program_;
+  const Method entry_;
+  const Keeps& keeps_;
+  Span where_;
+  std::vector<ExprId> at_exit_, of_result_;
+};
+
+std::set<ExprId> assumptions_outside_libraries(const Program& program) {
+  std::set<ExprId> all;
+  for (const Method& m : program.methods)
+    if (!m.is_library && m.role != Method::Role::wrapper)
+      for (const ExprId e : subexpressions(program, m.body))
+        if (std::holds_alternative<Assume>(program[e].node)) all.insert(e);
+  return all;
 }
 
 }  // namespace
 
-void keep_invariants(Program& program) {
-  if (!has_assumptions(program)) return;
-  const ExprId at = *program.after_assuming;
-  const auto wrapper = std::ranges::find_if(program.methods, [&](const Method& m) {
-    return m.role == Method::Role::wrapper &&
-           std::ranges::count(children(program[m.body].node), at) > 0;
-  });
-  HS_CHECK(wrapper != program.methods.end());
-  const std::string name = "result-of-entry";
-  const LocalSlot slot(wrapper->locals++);
-  wrapper->local_names.push_back(name);
-  const Expr call = program[at];
-  std::vector<ExprId> steps;
-  steps.reserve(program.assumptions.size() + 1);
-  // Every wrapper has the parameters of the entry, so each assumption means the same in the innermost one.
-  for (const ExprId assumption : program.assumptions)
-    steps.push_back(assertion_of(program, assumption));
-  steps.push_back(appended(program, {Variable{name, slot}, call.where, call.type}));
-  const ExprId body = appended(program, {Begin{std::move(steps)}, call.where, call.type});
-  const ExprId value = appended(program, call);
-  program.exprs[at.index()].node = Let{wrapper->result, name, value, body, slot};
+std::vector<bool> keep_all(Program& program, const std::vector<std::string>& invariants,
+                           const Keeps& keeps) {
+  std::vector<bool> is_asserted(invariants.size());
+  const auto entry = declared_method(program, program.entry_class, program.entry_method);
+  if (!entry) return is_asserted;
+  program.keeping.invariants = invariants;
+  program.keeping.own_assumptions = assumptions_outside_libraries(program);
+  Keeper keeper(program, *entry, keeps);
+  for (std::size_t i = 0; i < invariants.size(); ++i)
+    is_asserted[i] = keeper.add_invariant(invariants[i]);
+  keeper.finish();
+  return is_asserted;
+}
+
+const Invoke& invariant_call(const Program& program, ExprId check) {
+  const auto* assumption = std::get_if<Assume>(&program[check].node);
+  ExprId condition =
+      assumption != nullptr ? assumption->condition : std::get<Assert>(program[check].node).condition;
+  while (const auto* guarded = std::get_if<Or>(&program[condition].node)) condition = guarded->right;
+  return std::get<Invoke>(program[condition].node);
+}
+
+std::vector<MethodId> invariant_methods(const Program& program) {
+  std::vector<MethodId> all;
+  for (const std::string& invariant : program.keeping.invariants) {
+    const auto [of, name] = class_and_method(invariant);
+    if (const auto method = declared_method(program, of, name)) all.push_back(*method);
+  }
+  return all;
+}
+
+ExprId kept_call(const Program& program) {
+  if (const auto attempt = program.keeping.attempt) return std::get<Try>(program[*attempt].node).body;
+  // The wrapper is built after its assertions.
+  for (std::size_t e = program.keeping.assertions.back().index(); e < program.exprs.size(); ++e)
+    if (const auto* let = std::get_if<Let>(&program.exprs[e].node);
+        let != nullptr && let->variable == kResultOfEntry)
+      return let->value;
+  HS_CHECK(false);
+}
+
+Program without_keeping(Program program) {
+  for (const ExprId assertion : std::exchange(program.keeping.assertions, {}))
+    program.exprs[assertion.index()].node = Boolean{true};
+  return program;
 }
 
 }  // namespace heapsum::syntax

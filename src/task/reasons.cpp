@@ -61,7 +61,10 @@ std::string path_limit(const Limits& limits, semantics::Bound bound) {
     case semantics::Bound::calls:
     case semantics::Bound::iterations:
     case semantics::Bound::lengths:
-    case semantics::Bound::stack: break;
+    case semantics::Bound::stack:
+    case semantics::Bound::levels:
+    case semantics::Bound::assumed_iterations:
+    case semantics::Bound::asserted_work: break;
   }
   return {};
 }
@@ -69,7 +72,7 @@ std::string path_limit(const Limits& limits, semantics::Bound bound) {
 /// What a higher bound would not have cut.
 BoundKinds kinds_of(semantics::Bound bound) {
   using semantics::Bound;
-  return {.heaps = bound == Bound::inputs,
+  return {.heaps = bound == Bound::inputs || bound == Bound::levels,
           .rounds = bound == Bound::calls || bound == Bound::iterations,
           .arrays = bound == Bound::lengths};
 }
@@ -77,6 +80,7 @@ BoundKinds kinds_of(semantics::Bound bound) {
 report::Gap::Kind gap_of(semantics::Bound bound) {
   using enum report::Gap::Kind;
   const BoundKinds kinds = kinds_of(bound);
+  if (bound == semantics::Bound::asserted_work) return undecided;
   return kinds.heaps ? heaps : kinds.rounds ? rounds : kinds.arrays ? arrays : limit;
 }
 
@@ -100,6 +104,20 @@ std::string cut_text(const Task& task, const report::FrontEnd& source, const exp
         "depth, "
         "and a larger --unwind raises the limit",
         bounds.stack, counted(paths, "path"), report::shown(at), shortened(at.text));
+  if (cut.bound == semantics::Bound::levels)
+    return fmt::format("--k {} cut {} (levels of the invariant) at {} {}", bounds.k,
+                       counted(paths, "path"), report::shown(at), shortened(at.text));
+  if (cut.bound == semantics::Bound::assumed_iterations)
+    return bounds.k == semantics::kUnbounded
+               ? fmt::format("the invariant was followed for only {} iterations or nested calls at "
+                             "{} {}; give --k a number",
+                             bounds.unwind, report::shown(at), shortened(at.text))
+               : fmt::format("the invariant was followed for only two iterations for each object, "
+                             "on {} at {} {}",
+                             counted(paths, "path"), report::shown(at), shortened(at.text));
+  if (cut.bound == semantics::Bound::asserted_work)
+    return fmt::format("the asserted invariant did not return within its limit, on {} at {} {}",
+                       counted(paths, "path"), report::shown(at), shortened(at.text));
   const char* what = cut.bound == semantics::Bound::calls ? "nested calls" : "iterations";
   return fmt::format("--unwind {} cut {} ({}) at {} {}", bounds.unwind, counted(paths, "path"),
                      what, report::shown(at), shortened(at.text));
@@ -153,7 +171,9 @@ std::vector<report::Gap> gaps_of_search(const Task& task, const explore::Result&
   if (result.arrays_left_out)
     add(arrays, longest(task.bounds) + " left longer arrays of the input out");
   for (const auto& [cut, paths] : result.cuts)
-    add(gap_of(cut.bound), cut_text(task, *source, cut, paths));
+    // Within k, an invariant that needs so many iterations walks a ring, unless `check` finds a valid input among these.
+    add(cut.bound == semantics::Bound::assumed_iterations && task.bounds.k != semantics::kUnbounded ? heaps : gap_of(cut.bound),
+        cut_text(task, *source, cut, paths));
   if (result.unsure > 0)
     add(undecided, fmt::format("{} on a query that the solver could not decide",
                                result.unsure == 1 ? "1 path rests"

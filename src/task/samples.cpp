@@ -45,8 +45,9 @@ class Sampler {
       : task_(briefly(task)),
         wish_(wish),
         desk_(task_),
-        invariants_(task.unfolded ? std::optional(syntax::assumptions_alone(task.program()))
-                                  : std::nullopt),
+        invariants_(task.unfolded || task.bounds.counts_levels
+ ? std::optional(syntax::assumptions_alone(task.program()))
+ : std::nullopt),
         most_(wish.claim == Claim::open ? kSamplesOfOpen : kSamplesOfProof) {}
 
   std::vector<Sample> all() && {

@@ -5,6 +5,7 @@
 
 #include <heapsum/programs/deadline.hpp>
 #include <heapsum/syntax/assumptions.hpp>
+#include <heapsum/syntax/keeping.hpp>
 
 #include "strategy.hpp"
 #include "unfolding.hpp"
@@ -86,7 +87,7 @@ report::Options shown_options(const Task& task) {
   if (!task.target.assumed.empty() && task.settings.invariant != Invariant::run)
     shown.invariant = word(task.settings.invariant);
   shown.why_not_unfolded = task.why_not_unfolded;
-  shown.keeps_invariants = !task.program().kept.empty();
+  shown.keeps_invariants = syntax::keeps_invariants(task.program());
   shown.k = bounded(task.bounds.k);
   shown.unwind = bounded(task.bounds.unwind);
   shown.scope = limits.scope;

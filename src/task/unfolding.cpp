@@ -70,7 +70,12 @@ Task with_unfolding(Task task) {
     task.unfolded = std::make_shared<const Unfolded>(std::move(unfolded));
     return task;
   }
+  if (settings.is_strategy_free) {
+    settings.invariant = Invariant::run;
+    return task;
+  }
   task.why_not_unfolded = plan.error();
+  task.bounds.counts_levels = true;
   const bool may_merge = !settings.limits.branch_bound && !settings.limits.max_pc &&
                          task.program().by_contract.empty();
   settings.invariant = may_merge ? Invariant::guard : Invariant::run;

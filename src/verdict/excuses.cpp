@@ -34,6 +34,8 @@ Excuse excuse_of(const report::Defect& excused, const Assessment& method) {
     return {Coverage::within_accepted_bounds, "not counted: defects that --fail-on leaves out"};
   if (const std::string_view risk = risk_of(excused, method); !risk.empty())
     return {Coverage::open, fmt::format("{} {}", shown(excused.where), risk)};
+  if (!excused.is_known && !excused.kept.refusal.empty())
+    return {Coverage::all, "not counted: throws that refuse a call"};
   return {Coverage::all, excused.is_known ? "not counted: defects in the baseline"
                                           : "not counted: defects that --fail-on leaves out"};
 }

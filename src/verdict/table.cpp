@@ -107,6 +107,14 @@ void Table::add(Note evidence) { held_.notes.push_back(std::move(evidence)); }
 
 void Table::add(Gap omission) { held_.search.value().gaps.push_back(std::move(omission)); }
 
+void Table::doubt(const std::function<std::optional<std::string>(const report::Defect&)>& why) {
+  std::erase_if(held_.confirmed, [&](const Confirmed& failure) {
+    const std::optional<std::string> sentence = why(failure.defect);
+    if (sentence) add(Gap{Gap::Kind::missing_input, *sentence});
+    return sentence.has_value();
+  });
+}
+
 void Table::give_up(std::string why) {
   held_.search.value().gaps = {{Gap::Kind::unexplored, std::move(why)}};
 }
@@ -129,6 +137,9 @@ std::vector<report::PlaceInSource*> Table::locations() {
     all.push_back(&d->where);
     if (d->thrown_at) all.push_back(&*d->thrown_at);
     add_each(d->decisions);
+    if (!d->kept.breakage) continue;
+    all.push_back(&d->kept.breakage->test);
+    for (report::PlaceInSource& write : d->kept.breakage->writes) all.push_back(&write);
   }
   if (held_.search) add_each(held_.search->properties);
   for (Proved& proved : held_.proofs) {

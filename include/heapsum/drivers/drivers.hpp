@@ -57,6 +57,8 @@ struct DriverWish {
   std::vector<std::string> excluded{};  // the names of methods that the container law must not call
   bool is_careful =
       false;  // every call on an iterator keeps its protocol, and not only the last moves
+  /// The driver gives up unless these hold of the receiver or its outer object before the call, and fails unless they do afterwards.
+  std::vector<java::KeptInvariant> kept{};
 };
 
 /// The part that a statement has in a test.

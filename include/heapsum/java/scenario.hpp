@@ -45,8 +45,11 @@ struct Outcome {
   Heap heap{};              // the input objects keep their numbers
 };
 
-/// An invariant that must be true when the call has returned. Otherwise an AssertionError is thrown at this source location.
+/// An invariant that must return true when the call has ended. Otherwise an AssertionError is thrown at this source location.
 struct KeptInvariant {
+  /// Two further operands: the result of the call, and the nearest outer object that has the invariant.
+  static constexpr std::size_t kResult = 256, kOuter = 257;
+
   std::string owner{}, name{}, file{};
   std::uint32_t line = 0;
   bool is_static = false;

@@ -53,7 +53,7 @@ struct Wanted {
   std::string encoding{};       // of text files without a byte order mark; empty: UTF-8
   std::vector<std::string> more{};                // further files, folders, jars and packages
   std::vector<std::string> include{}, exclude{};  // patterns of packages, classes and methods
-  bool keeps_invariants = false;  // those of `assumed` must hold after the entry too
+  std::optional<syntax::Keeps> keeps{};  // the invariants of `assumed` must hold afterwards too
   std::string class_path_file{};  // has more of the class path
   Budget budget{};                // stops javac and lowering; it has no deadline
   lower::InputUse input_use = lower::InputUse::symbolic;

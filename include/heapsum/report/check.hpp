@@ -58,6 +58,29 @@ struct Cause {
   bool is_of_plain_loop = false;  // an iterator throws in a loop of hasNext, next and remove
 };
 
+/// The way in which a method has broken an invariant, as a concrete run shows it.
+struct Breakage {
+  enum class How : std::uint8_t { is_false, fails, never_ends };
+
+  How how = How::is_false;
+  PlaceInSource test{};  // the test that is false, the expression that fails, or the loop or call
+  std::string result{};  // of the test: "is true", "ends in a null dereference"
+  std::string node{};    // on which that happens, as the structures name it
+  std::vector<PlaceInSource> writes{};  // of that node or of a link to it; else all of the method
+  bool are_writes_of_node = false;
+  std::string after_throw{};  // the method did not return: "IllegalStateException at Bag.java:9"
+  std::string arguments{};    // "key = 3"
+  std::vector<std::string> before{}, after{};  // the structure, with a line for each node
+  HeapPicture picture{};                       // of `after`, in which the node is marked
+};
+
+/// The facts about a defect that only `--keeps` has.
+struct KeptFacts {
+  std::optional<Breakage> breakage{};  // the defect is the broken invariant
+  std::string refusal{};  // why the throw is the method's way to refuse a call; empty: it is not
+  bool needs_inner_fields = false;  // the failing run reads a field of an inner object
+};
+
 /// A failing run: the input that leads to it, and what that input has in common with all that do.
 struct Defect {
   OutcomeKind kind = OutcomeKind::assertion_failure;
@@ -93,6 +116,7 @@ struct Defect {
   bool is_warning = false;  // its label makes it less than an error
   /// The search of states ran this line, and did not reach the failure. MethodCheck::states says how far it went.
   bool is_outside_states = false;
+  KeptFacts kept{};
 
   [[nodiscard]] bool is_of_law() const { return cause && !cause->law.empty(); }
   /// Only `scan` reports these.
@@ -126,6 +150,10 @@ struct Induction {
   std::string why_not{};  // nothing: why
   std::vector<Loop> loops{};
   std::vector<Recursion> recursions{};
+  /// The proof has a summary of each recursion and loop on folded trees. It shows that the method ends, too.
+  bool is_on_trees = false;
+  std::string open_on_trees{};  // why there is no such proof; empty if none was tried
+  std::set<TrustedFact> trusted{};
 };
 
 /// The prover's own result, whatever the search found. A verdict that rests on it has an Induction that shows all.
@@ -162,6 +190,7 @@ struct MethodCheck {
   std::optional<Verdict> apart_from_excused{};  // only if a defect is excused
   std::optional<Proof> proof{};                 // none: the prover did not run
   std::optional<StateSearch> states{};          // none: the search of states did not run
+  std::string uncovered{};  // with --keeps: a small valid input that a bound has cut, as a sentence
 
   [[nodiscard]] Verdict gate() const { return apart_from_excused.value_or(verdict); }
   /// Only a verdict that claims safety lists its unreached lines.

@@ -45,6 +45,8 @@ struct Bounds {
   std::uint32_t shares_from = kUnbounded;
   /// A summary initialises fields by the paper's published rule, which is wrong (docs/differs.md, D1). For `diff` alone.
   bool has_published_rule = false;
+  /// k bounds an assumed invariant in the place of `unwind`, and its errors make the input invalid (invariants.hpp).
+  bool counts_levels = false;
 
   [[nodiscard]] std::uint32_t longest(const syntax::Program& program, ClassId array) const;
   /// How many elements an array of the input has room for.

@@ -83,7 +83,8 @@ constexpr bool is_error(OutcomeKind kind) {
   return is_complete(kind) && kind != OutcomeKind::returned && kind != OutcomeKind::unsupported;
 }
 
-// none, --k or --scope, --unwind twice, --max-array-length, --call-depth, --branch-bound, --max-pc, the stack of Java
+// none, --k or --scope, --unwind twice, --max-array-length, --call-depth, --branch-bound, --max-pc, the stack of Java, and the
+// limits of an invariant (invariants.hpp): the levels and the iterations of an assumed one, and the work of an asserted one
 enum class Bound : std::uint8_t {
   none,
   inputs,
@@ -93,7 +94,10 @@ enum class Bound : std::uint8_t {
   depth,
   branches,
   conditions,
-  stack
+  stack,
+  levels,
+  assumed_iterations,
+  asserted_work
 };
 
 struct Outcome {

@@ -14,7 +14,4 @@ Program without_assumptions(Program program);
 /// The entry assumes, and returns null where it called what the entry was. The same requirements.
 Program assumptions_alone(Program program);
 
-/// Asserts each assumption again when the entry has returned. Requires: check_types was there.
-void keep_invariants(Program& program);
-
 }  // namespace heapsum::syntax

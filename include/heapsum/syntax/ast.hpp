@@ -204,6 +204,14 @@ struct Constant {
   std::uint32_t length = 0;  // in UTF-16 units
 };
 
+/// The code by which the entry asserts the invariants afterwards (keeping.hpp).
+struct Keeping {
+  std::vector<std::string> invariants{};  // "C.m", also those that say nothing of the entry
+  std::vector<ExprId> assertions{};       // each (assert e) of one of them
+  std::optional<ExprId> attempt{};        // the (try …) whose finally has those for every exit
+  std::set<ExprId> own_assumptions{};     // each (assume e) that the user's code asks for
+};
+
 class Linker;
 
 struct Program {
@@ -231,7 +239,7 @@ struct Program {
       unfit{};  // which of the invariants to be assumed say nothing of the entry
   std::vector<ExprId> assumptions{};       // of the others: each (assume e) before the entry
   std::optional<ExprId> after_assuming{};  // what follows them: the call of what the entry was
-  std::vector<ExprId> kept{};  // each (assert e) that repeats an assumption after that call
+  Keeping keeping{};
   std::map<ExprId, std::string>
       written{};                  // of clauses and their parts: the text that they came from
   std::vector<ExprId> allowed{};  // each (throw x) that passes on what the entry's contract allows

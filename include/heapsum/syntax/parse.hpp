@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -44,17 +45,24 @@ struct ByContract {
   bool every = false;                  // each that has one which says what it modifies
 };
 
+/// Asks for the invariants to be asserted after the entry too (keeping.hpp).
+struct Keeps {
+  std::map<std::string, std::string> outer_fields{};  // by inner class: the field of its outer object
+  bool may_excuse_errors = false;  // so they are asserted after a run-time error too
+};
+
 /// "C.m" instead of the program's own entry point. Where they are empty, the program's own. `assumed`: as for
 /// assume_before_entry. "m" stands for "C.m" if only C declares m. Contracts become code (contract.hpp), or stay as
 /// they are where none are given.
 Result<Program, Diagnostics> load(Source source, const std::string& entry = {},
                                   const std::vector<std::string>& assumed = {},
                                   Unfit unfit = Unfit::wrong,
-                                  const std::optional<ByContract>& contracts = {});
+                                  const std::optional<ByContract>& contracts = {},
+                                  const std::optional<Keeps>& keeps = {});
 
 /// All of them, in order; those that say nothing of the entry are noted in the program.
 std::optional<Refusal> assume_all(Program& program, const std::vector<std::string>& invariants,
-                                  Unfit unfit);
+                                  Unfit unfit, const std::optional<Keeps>& keeps = {});
 
 /// Before check_types: the entry becomes a method that assumes `invariant`, "C.m", and calls what was the entry. The
 /// result of m is bool. Without parameters, it is assumed of the receiver and of each argument that is declared

@@ -101,6 +101,7 @@ struct Settings {
   /// Allows Bounds::shares_from. Commands that count inputs or turn names into code need one field for each choice.
   bool shares_choices = false;
   Sets sets = Sets::deferred;  // unless the program or the strategy needs listed sets
+  bool is_strategy_free = false;  // nobody asked for `unfold`, so `run` takes its place in silence
 };
 
 /// What automatic starts from: search where the policy decides the shape of the input on each path, run in a summary.

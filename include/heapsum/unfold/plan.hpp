@@ -36,6 +36,8 @@ struct Loop {
   std::set<std::uint32_t> blocks{};  // empty for a `while`
   std::vector<Label> exits{};
   std::vector<Variable> outputs{};
+  std::set<syntax::LocalSlot> assigned{};
+  std::vector<syntax::ExprId> bodies{};  // of its blocks, or the two parts of a `while`
 };
 
 struct Recursion {

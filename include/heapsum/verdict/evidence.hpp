@@ -48,7 +48,7 @@ struct Searched {
 /// Whatever the bounds are, the method fails only at the open obligations.
 struct Proved {
   /// Only `models` has a program of its own, so only its obligations are instructions.
-  enum class By : std::uint8_t { induction, lengths, models };
+  enum class By : std::uint8_t { trees, induction, lengths, models };
 
   By by = By::induction;
   bool has_given_up = true;

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The evidence about one method, and the only rules that derive a verdict of `check` from it.
 //
-// The order of evidence does not matter, nothing removes a confirmed defect, and an empty table is inconclusive.
+// The order of evidence does not matter, only a doubt about its input removes a confirmed defect, and an empty table is inconclusive.
 // See docs/decisions/0028-one-table-of-evidence.md.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -39,6 +40,8 @@ class Table {
   void add(Note evidence);
   /// The search has left out something that it did not know of.
   void add(Gap omission);
+  /// The failures that pass the test need an input that may not exist. Each becomes a gap with the sentence that the test returns.
+  void doubt(const std::function<std::optional<std::string>(const report::Defect&)>& why);
   /// The search was given up for this reason, which then stands for all its gaps. No proof discharges it.
   void give_up(std::string why);
 

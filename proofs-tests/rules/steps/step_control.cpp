@@ -27,6 +27,9 @@ std::string ending(const semantics::Outcome& o) {
     case semantics::Bound::branches: return "cut by branches";
     case semantics::Bound::conditions: return "cut by conditions";
     case semantics::Bound::stack: return "cut by stack";
+    case semantics::Bound::levels:
+    case semantics::Bound::assumed_iterations:
+    case semantics::Bound::asserted_work: return "cut by a limit of the invariant";
     case semantics::Bound::none: break;
   }
   return "cut by nothing";

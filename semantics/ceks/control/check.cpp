@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // assert, assume and unsupported.
+#include "ceks/control/invariants.hpp"
 #include "ceks/rules.hpp"
 
 namespace heapsum::semantics::ceks {
@@ -35,7 +36,8 @@ ExprId place_of(const Step& s, const Config& c, ExprId at, const syntax::Assert*
 //   from   ⟨L R φ η v (assert * → k)⟩
 //   when   φ′ = φ ∧ ¬v   may hold
 //   to     assertion failure under φ′; of assume: excluded under φ′; of a contract: what it is about
-//   also   of what a method requires, the place is that of the call
+//   also   of what a method requires, the place is that of the call; with --keeps, an error, an exception or a false assume
+//          inside an invariant of the entry counts as its result false
 void check(const Step& s, Config& c, const CheckOf& k, Formula condition) {
   const auto* asserted = std::get_if<syntax::Assert>(&s.program[k.at].node);
   const ExprId where = place_of(s, c, k.at, asserted);
@@ -45,9 +47,10 @@ void check(const Step& s, Config& c, const CheckOf& k, Formula condition) {
       side.yields(guard::yes());
       return s.fired(RuleId::ceks_check_holds, side);
     }
-    side.ends({.kind = asserted != nullptr ? failure_of(asserted->duty) : OutcomeKind::excluded,
-               .where = where,
-               .clause = k.at});
+    fail(s, side,
+         {.kind = asserted != nullptr ? failure_of(asserted->duty) : OutcomeKind::excluded,
+          .where = where,
+          .clause = k.at});
     s.fired(RuleId::ceks_check_fails, side);
   });
 }

@@ -2,6 +2,7 @@
 // break, continue and goto: they leave the frames above the one that they lead to, one a step. What
 // they lead to is in the same activation, so no environment changes. ⇑j is control that leaves.
 #include "ceks/control/forced.hpp"
+#include "ceks/control/invariants.hpp"
 
 namespace heapsum::semantics::ceks {
 
@@ -63,8 +64,11 @@ void jump_at_blocks(const Step& s, Config& c, Jump jump, BlocksOf k) {
   const auto* e = std::get_if<syntax::Goto>(&s.program[jump.at].node);
   if (e == nullptr || e->blocks != k.at) return jump_on(s, c, jump);
   const ExprId block = s.node<syntax::Blocks>(k.at).blocks[e->target].body;
-  if (e->back && is_last_round(s, c, k.back_edges[e->target], block)) {
-    c.ends({.kind = OutcomeKind::cut, .where = jump.at, .bound = Bound::iterations});
+  const Bound bound = e->back && is_last_round(s, c, k.back_edges[e->target], block)
+                          ? bound_beyond_unwind(s, c, Bound::iterations, k.back_edges[e->target])
+                          : Bound::none;
+  if (bound != Bound::none) {
+    c.ends({.kind = OutcomeKind::cut, .where = jump.at, .bound = bound});
     return s.fired(RuleId::ceks_goto_cut, c);
   }
   if (e->back) count_round(k, e->target);

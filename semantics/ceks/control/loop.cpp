@@ -2,6 +2,7 @@
 // while. --unwind bounds the iterations of one run of a loop (design S11).
 #include <algorithm>
 
+#include "ceks/control/invariants.hpp"
 #include "ceks/rules.hpp"
 
 namespace heapsum::semantics::ceks {
@@ -43,8 +44,11 @@ void loop_test(const Step& s, Config& c, const LoopTest& k, Formula condition) {
       side.yields(guard::no());
       return s.fired(RuleId::ceks_loop_exit, side);
     }
-    if (k.iterations >= most) {
-      side.ends({.kind = OutcomeKind::cut, .where = k.at, .bound = Bound::iterations});
+    const Bound bound = k.iterations >= most
+                            ? bound_beyond_unwind(s, side, Bound::iterations, k.iterations)
+                            : Bound::none;
+    if (bound != Bound::none) {
+      side.ends({.kind = OutcomeKind::cut, .where = k.at, .bound = bound});
       return s.fired(RuleId::ceks_loop_cut, side);
     }
     side.kont.push(LoopBody{k.at, k.iterations + 1});

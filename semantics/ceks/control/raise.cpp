@@ -4,6 +4,7 @@
 // fields for the numbers that were wrong.
 #include <heapsum/syntax/standard.hpp>
 
+#include "ceks/control/invariants.hpp"
 #include "ceks/rules.hpp"
 #include "functions/functions.hpp"
 
@@ -42,7 +43,7 @@ bool is_in_source(const Step& s, ExprId at) {
 
 void raise(const Step& s, Config& c, OutcomeKind kind, ExprId at,
            std::initializer_list<Told> told) {
-  if (!s.program.throwable) return c.ends({.kind = kind, .where = place_in_source(s, c.kont, at)});
+  if (!s.program.throwable) return fail(s, c, {.kind = kind, .where = place_in_source(s, c.kont, at)});
   Reference object;
   if (told.size() > 0) object = telling(s, c, error_class(s.program, kind), told);
   c.control = Thrown{.kind = kind, .at = at, .object = std::move(object)};

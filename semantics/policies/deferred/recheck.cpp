@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A call of an unfolded invariant by the method under test. It has one successor for each way in which it may end, and not one
 // for each shape of the heap.
+#include "ceks/control/invariants.hpp"
 #include "ceks/rules.hpp"
 #include "policies/deferred/store.hpp"
 
@@ -23,9 +24,9 @@ void end_as(const Step& s, Config& c, const Ending& ending) {
   const syntax::ExprId at(ending.where);
   const syntax::Node& node = s.program[at].node;
   if (const auto* thrown = std::get_if<syntax::Throw>(&node))
-    return c.ends({.kind = kind, .where = at, .of = s.program[thrown->value].type.of});
+    return ceks::fail(s, c, {.kind = kind, .where = at, .of = s.program[thrown->value].type.of});
   if (std::holds_alternative<syntax::Assert>(node) || std::holds_alternative<syntax::Assume>(node))
-    return c.ends({.kind = kind, .where = at, .clause = at});
+    return ceks::fail(s, c, {.kind = kind, .where = at, .clause = at});
   ceks::raise(s, c, kind, at);
 }
 
@@ -37,8 +38,11 @@ void end_as(const Step& s, Config& c, const Ending& ending) {
 //   to     ⟨T + (m(r v …) ends as ε)  φ η b k⟩ if ε is to return b, and else the error of ε
 //   also   T gets the fields of the allocated objects that m may read, by deferred/publish
 bool recheck(const Step& s, Config& c, const ArgumentOf& k, MethodId m) {
-  const auto is_try = [](const Frame& frame) {
-    return std::holds_alternative<TryOf>(frame) || std::holds_alternative<FinallyOf>(frame);
+  // The finally of --keeps handles nothing: after an error of this call, the invariant is broken anyway.
+  const auto is_try = [&](const Frame& frame) {
+    const auto* last = std::get_if<FinallyOf>(&frame);
+    return std::holds_alternative<TryOf>(frame) ||
+           (last != nullptr && last->at != s.program.keeping.attempt);
   };
   if (s.traces == nullptr || c.kont.newest_where(is_try) != nullptr) return false;
   Store store(s, c);

@@ -17,6 +17,7 @@
 #include "grounds/grounds.hpp"
 #include "java/origins.hpp"
 #include "java/reached.hpp"
+#include "keeping/verdicts.hpp"
 #include "made.hpp"
 #include "schedule.hpp"
 #include "states/built_inputs.hpp"
@@ -38,6 +39,7 @@ bool is_safe(const CheckedMethod& m) { return m.table.verdict() == Verdict::safe
 /// Adds what no search of a method knows: the excuses, the audit, the subclasses, and the parts that were not read.
 CheckFindings audited(std::vector<CheckedMethod> checked, const Settings& settings, Supply& supply,
                       const programs::TargetList& all, std::optional<BuiltInputs>& built) {
+  for (CheckedMethod& m : checked) weigh_kept_defects(settings, m.table);
   std::vector<report::Defect*> defects;
   for (CheckedMethod& m : checked)
     std::ranges::copy(m.table.defects(), std::back_inserter(defects));

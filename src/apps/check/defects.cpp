@@ -14,6 +14,8 @@
 #include <heapsum/java/resolve.hpp>
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/report/describe.hpp>
+#include <heapsum/semantics/invariants.hpp>
+#include <heapsum/syntax/keeping.hpp>
 #include <heapsum/task/clauses.hpp>
 
 #include <heapsum/blame/cause.hpp>
@@ -22,6 +24,8 @@
 #include "java/other_numbers.hpp"
 #include "java/parting.hpp"
 #include "java/typed_input.hpp"
+#include "keeping/breakage.hpp"
+#include "keeping/refusals.hpp"
 #include "labels/endless.hpp"
 #include "obligations.hpp"
 #include "stack.hpp"
@@ -57,6 +61,11 @@ bool clears_reference(const java::GivenResults& given) {
          std::ranges::any_of(given.values, [](const java::Value& v) { return !is_default(v); });
 }
 
+/// An Error, such as AssertionError, never refuses a call.
+bool is_error_class(const syntax::Program& program, syntax::ClassId thrown) {
+  return std::ranges::any_of(program[thrown].is_a, [&](syntax::ClassId of) { return program[of].name == "Error"; });
+}
+
 class Confirmer {
  public:
   Confirmer(const Explored& explored, const Java& java)
@@ -77,6 +86,7 @@ class Confirmer {
       if (java_.hunt != nullptr && is_passed_over(site, path)) continue;
       has_moved_keys_ = false;
       report::Defect d = defect(site, path);
+      if (d.unconfirmed.empty() && d.kept.breakage && !origin.calls.empty()) add_throw_before(path);
       if (d.unconfirmed.empty()) return add(origin, std::move(d));
       if (!first && !has_moved_keys_) first = std::move(d);
       if (has_hung_) break;  // the next would as well
@@ -85,6 +95,18 @@ class Confirmer {
     if (java_.hunt != nullptr) return;
     all_.doubts.push_back(fmt::format("{} fails only on collections that add and put cannot build",
                                       report::shown(explored_.place_of(site.where))));
+  }
+
+  /// An asserted invariant that comes back to a state is broken. Any other that reached its limit stays a gap.
+  void endless_invariants() {
+    for (const auto& [assertion, paths] : explored_.kept.endless()) {
+      const Site site{OutcomeKind::invariant, assertion};
+      for (Config path : paths) {
+        if (all_.failing.contains(site)) break;
+        path.ends({.kind = site.kind, .where = assertion, .clause = assertion});
+        if (report::Defect d = defect(site, path); d.unconfirmed.empty()) add({site}, std::move(d));
+      }
+    }
   }
 
   /// Of the paths on which a recursion was cut, some go on without an end.
@@ -133,6 +155,7 @@ class Confirmer {
     }
     explain(d, *input, path);
     replay(d, site, *input, path.steps + kMoreSteps);
+    if (syntax::keeps_invariants(program_) && d.unconfirmed.empty()) add_kept_facts(d, site, *input, path);
     if (const std::string& dropped = task_.target.contracts.dropped_assumption;
         d.unconfirmed.empty() && !dropped.empty())
       d.unconfirmed = fmt::format(
@@ -152,6 +175,32 @@ class Confirmer {
       d.unconfirmed =
           fmt::format("it assumes a result of {}, which only a JVM can confirm", function);
     return d;
+  }
+
+  void add_kept_facts(report::Defect& d, const Site& site, const semantics::InputHeap& input, const Config& path) {
+    d.kept.needs_inner_fields = needs_inner_fields(program_, input, path.steps + kMoreSteps);
+    if (site.kind != OutcomeKind::exception || is_error_class(program_, path.outcome().of)) return;
+    d.kept.refusal = refusal_in(program_, input, path.steps + kMoreSteps, [&] {
+      return explored_.kept.inputs_of_throw(desk_, site.where);
+    });
+  }
+
+  /// The assertion has failed after an exception, which is a defect too. A run without the assertion has it.
+  void add_throw_before(const Config& path) {
+    const auto input = desk_.input_of(path);
+    if (!input) return;
+    programs::Target plain = task_.target;
+    plain.program = syntax::without_keeping(std::move(plain.program));
+    const task::Task run{plain, {.mode = {semantics::PolicyName::concrete, "concrete"}}, {}, task_.deadline, *input};
+    task::Reporter silent({}, 1);
+    Java java = java_;
+    java.on_confirmed = {};
+    const CheckedMethod found = check_method(run, java, {.ignored = explored_.ignored}, silent);
+    for (verdict::Confirmed failure : found.table.confirmed()) {
+      const semantics::Thrown& thrown = *semantics::thrown_before_invariant(program_, path.kont);
+      failure.defect.condition = {"the input is this counterexample"};
+      if (all_.failing.insert({thrown.kind, thrown.at}).second) all_.confirmed.push_back(std::move(failure));
+    }
   }
 
   /// The solver may have chosen results of Math that the functions do not have on its input.
@@ -177,8 +226,9 @@ class Confirmer {
 
   void explain(report::Defect& d, const semantics::InputHeap& input, const Config& path) {
     fails_on(d, input);
-    lead(d, input, path);
     const report::JavaView* view = explored_.places.java();
+    if (syntax::is_kept(program_, path.outcome().where)) return explain_kept(d, path);
+    lead(d, input, path);
     if (view == nullptr) return;
     d.cause = blame::cause_of(*view, view->names(), input, path);
     d.scenario.outcome = {
@@ -187,6 +237,16 @@ class Confirmer {
     if (const auto raised =
             is_rethrown_ ? blame::first_raised(program_, input, path) : std::nullopt)
       move_to(*raised, d);
+  }
+
+  /// The failure is the method's as a whole, so its cause has no stack. Its own assertion comes first in the scenario.
+  void explain_kept(report::Defect& d, const Config& path) const {
+    if (explored_.places.java() == nullptr) return;
+    d.cause = {.thrown = "java/lang/AssertionError"};
+    d.scenario.outcome = {java::Outcome::Kind::throws, "java.lang.AssertionError"};
+    const auto& assertions = program_.keeping.assertions;
+    const auto own = d.scenario.kept.begin() + (std::ranges::find(assertions, path.outcome().where) - assertions.begin());
+    std::iter_swap(d.scenario.kept.begin(), own);
   }
 
   /// What a handler throws again is a defect of the expression that threw it first.
@@ -369,6 +429,10 @@ class Confirmer {
   void replay(report::Defect& d, const Site& site, const semantics::InputHeap& input,
               std::uint64_t most_steps) {
     d.replayed_on = "the concrete machine";
+    if (syntax::is_kept(program_, site.where) && !task_.target.code) {
+      d.kept.breakage = breakage_of(explored_.places, input, site.where, most_steps);
+      if (d.kept.breakage) return;
+    }
     if (!task_.target.code) {
       d.unconfirmed = contradiction(program_, input, site, most_steps);
       if (!d.unconfirmed.empty()) note_deferred(input, most_steps);
@@ -388,7 +452,8 @@ class Confirmer {
 
   jvm::Ending replay_in_java(report::Defect& d, const Site& site) {
     const std::string& thrown = d.scenario.outcome.exception;
-    const auto at_most = d.is_endless_loop() ? kForEndlessLoop : java_.at_most;
+    const bool never_ends = d.kept.breakage && d.kept.breakage->how == report::Breakage::How::never_ends;
+    const auto at_most = d.is_endless_loop() || never_ends ? kForEndlessLoop : java_.at_most;
     jvm::Ending end = java_.machine->run(d.scenario, *task_.target.java, at_most, java_.patience);
     d.refused = end.refused;
     has_moved_keys_ = end.has_moved_keys;
@@ -399,7 +464,7 @@ class Confirmer {
       d.why_no_jvm = (is_absent ? "no Java virtual machine: " : "no sandbox for a JVM: ") + end.why;
       if (!is_absent) d.why_no_jvm += " (--replay trusted runs it without one)";
       d.replayed_on += "; " + d.why_no_jvm;
-    } else if (d.is_endless_loop() ? has_hung_ : jvm::shows(end, thrown, program_, site.where)) {
+    } else if (d.is_endless_loop() ? has_hung_ : (never_ends && has_hung_) || jvm::shows(end, thrown, program_, site.where)) {
       d.is_on_jvm = true;
       d.replayed_on += " and a Java virtual machine";
     } else {
@@ -455,6 +520,7 @@ Defects defects_of(const Explored& explored, const Java& java, Recursions recurs
       confirmer.add(origin, std::move(known->second));
     else
       confirmer.confirm(origin, paths);
+  confirmer.endless_invariants();
   const bool is_driver = java.hunt != nullptr && java.hunt->is_driver;
   if (java.machine != nullptr && recursions == Recursions::tried && (is_driver || !java.hunt))
     confirmer.overflow(explored.ledger);

@@ -10,6 +10,7 @@
 
 #include <heapsum/task/desk.hpp>
 
+#include "keeping/kept_paths.hpp"
 #include "ledger.hpp"
 #include "method.hpp"
 
@@ -35,6 +36,8 @@ struct Explored {
   task::Desk& desk;
   report::DescribedPlaces& places;
   const Ledger& ledger;
+  const KeptPaths& kept;
+  const std::set<semantics::OutcomeKind>& ignored;
 
   /// As the user wrote it.
   [[nodiscard]] report::PlaceInSource place_of(syntax::ExprId at) const;

@@ -6,6 +6,8 @@
 #include <heapsum/explore/concrete.hpp>
 #include <heapsum/java/other_order.hpp>
 #include <heapsum/report/describe.hpp>
+#include <heapsum/semantics/invariants.hpp>
+#include <heapsum/syntax/keeping.hpp>
 #include <heapsum/task/clauses.hpp>
 
 #include <heapsum/blame/cause.hpp>
@@ -70,6 +72,10 @@ std::optional<Ledger::Origin> Ledger::by_concrete_run(const Site& site,
 
 /// Finding the call takes a concrete run, so it is done for a few of the paths that end alike.
 std::optional<Ledger::Origin> Ledger::origin_of(const Site& site, const semantics::Config& failed) {
+  if (syntax::is_kept(program_, site.where)) {
+    const semantics::Thrown* thrown = semantics::thrown_before_invariant(program_, failed.kont);
+    return thrown == nullptr ? Origin{site} : Origin{site, {}, {thrown->at}};
+  }
   if (places_.java() == nullptr) return Origin{site};
   const bool is_again = may_throw_again(site.where), is_own = places_.java()->is_users(site.where);
   if (is_own && !is_again && calls_ != Calls::all) return Origin{site};

@@ -13,6 +13,8 @@
 #include <heapsum/apps/check/attempt.hpp>
 #include <heapsum/blame/labels.hpp>
 #include <heapsum/cage/temporary_folder.hpp>
+#include <heapsum/drivers/kept_invariants.hpp>
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/verdict/findings.hpp>
 
@@ -27,13 +29,15 @@ using report::Label;
 using task::Clock;
 
 constexpr task::Work kAtMost = 5'000'000;           // for the calls that may lead into a method
+constexpr task::Work kAtMostUnasked = 1'000'000;
+constexpr std::size_t kCallsOfKeeps = 3;  // before one that breaks an invariant, without --calls
 constexpr std::chrono::seconds kForLateReplays{2};  // beyond --timeout
 
 class Makers {
  public:
   Makers(const programs::Targets& targets, const Settings& settings, Clock::time_point begin,
          jvm::Machine* java)
-      : targets_(targets), settings_(settings), levels_(*settings.calls + 1) {
+      : targets_(targets), settings_(settings), levels_(settings.calls.value_or(kCallsOfKeeps) + 1) {
     attempt_.deadline = task::deadline_of(settings.how.budget.timeout_seconds, begin);
     attempt_.java = java;
     attempt_.patience = settings.how.budget.until(attempt_.deadline).extended(kForLateReplays);
@@ -46,12 +50,18 @@ class Makers {
     std::vector<std::vector<Defect*>> wanted;
     std::vector<drivers::DriverWish> wishes;
     for (const programs::Target& t : targets_.methods) {
-      std::vector<Defect*> defects = defects_of(t, findings);
-      if (defects.empty()) continue;
-      wanted.push_back(std::move(defects));
-      const std::string& name = t.java->entry_method;
-      for (std::size_t n = 0; n < levels_; ++n)
-        wishes.push_back({t.java->entry_owner, name + t.java->entry_descriptor, n});
+      const auto add = [&](std::vector<Defect*> defects, const std::vector<java::KeptInvariant>& kept) {
+        wanted.push_back(std::move(defects));
+        for (std::size_t n = 0; n < levels_; ++n)
+          wishes.push_back({.owner = t.java->entry_owner, .method = t.java->entry_method + t.java->entry_descriptor, .calls = n, .kept = kept});
+      };
+      std::vector<Defect*> others;
+      for (Defect* d : defects_of(t, findings))
+        if (!d->kept.breakage && (settings_.calls || d->kept.needs_inner_fields))
+          others.push_back(d);
+        else if (d->kept.breakage && is_about_receiver(d->scenario.kept.front()))
+          add({d}, {d->scenario.kept.front()});
+      if (!others.empty()) add(std::move(others), {});
     }
     if (wishes.empty()) return;
     std::vector<std::string> own = targets_.java->beside();
@@ -64,12 +74,28 @@ class Makers {
       if (const auto& made = made_.emplace_back(drivers.make(wish))) drivers.install(made.value());
     if (attempt_.java != nullptr) attempt_.java->use(drivers.class_path());
     for (std::size_t i = 0; i < wanted.size(); ++i) {
+      // A JVM lets no driver call a private invariant.
+      const auto& kept = wishes[i * levels_].kept;
+      jvm::Machine* const java = attempt_.java;
+      if (!kept.empty() && drivers::invariant_of(api, kept.front()).flags.is_private()) attempt_.java = nullptr;
       const std::string why = search(drivers, i * levels_, wanted[i]);
+      attempt_.java = java;
       for (Defect* d : wanted[i]) conclude(*d, why);
     }
   }
 
  private:
+  static bool is_about_receiver(const java::KeptInvariant& kept) {
+    return !kept.is_static && (kept.operands[0] == 0 || kept.operands[0] == java::KeptInvariant::kOuter);
+  }
+
+  /// The driver of a broken invariant fails in its own assertion, or inside the invariant.
+  static bool is_reached_by(const Defect& d, const Defect& by_calls) {
+    if (!d.kept.breakage) return verdict::is_same_failure(d, by_calls);
+    return by_calls.cause && (by_calls.cause->stack.empty() ||
+                              lower::may_be_lowered_as(d.scenario.kept.front().name, by_calls.cause->stack.back().method));
+  }
+
   static std::vector<Defect*> defects_of(const programs::Target& t,
                                          report::CheckFindings& findings) {
     std::vector<Defect*> all;
@@ -82,7 +108,7 @@ class Makers {
 
   static void conclude(Defect& d, const std::string& why_not) {
     d.not_made = d.made_by.empty() ? why_not : "";
-    if (!d.label || d.label == Label::rejected_argument) return;
+    if (!d.label || d.label == Label::rejected_argument || d.kept.breakage) return;
     d.label_reason.clear();
     if (!d.made_by.empty()) verdict::label_by_calls(d, {d});
   }
@@ -92,10 +118,11 @@ class Makers {
                      const std::vector<Defect*>& wanted) {
     if (!made_[first]) return made_[first].error();
     task::Budget& left = attempt_.how.budget = settings_.how.budget;
-    left.max_work = std::min(left.max_work.value_or(kAtMost), kAtMost);
+    const task::Work most = settings_.calls ? kAtMost : kAtMostUnasked;
+    left.max_work = std::min(left.max_work.value_or(most), most);
     attempt_.is_wanted = [&](const Defect& by_calls) {
       return std::ranges::any_of(wanted, [&](const Defect* d) {
-        return d->made_by.empty() && verdict::is_same_failure(*d, by_calls);
+        return d->made_by.empty() && is_reached_by(*d, by_calls);
       });
     };
     const auto is_open = [](const Defect* d) { return d->made_by.empty(); };
@@ -110,13 +137,13 @@ class Makers {
       for (Defect* d : wanted) take_calls(*d, found.defects);
     }
     return fmt::format("not reached by a constructor followed by up to {} calls{}",
-                       *settings_.calls,
+                       levels_ - 1,
                        is_whole ? "" : ", as far as the limits on work and time allowed");
   }
 
   static void take_calls(Defect& d, const std::vector<Defect>& found) {
     for (const Defect& by_calls : found)
-      if (d.made_by.empty() && verdict::is_same_failure(d, by_calls)) d.made_by = by_calls.made_by;
+      if (d.made_by.empty() && is_reached_by(d, by_calls)) d.made_by = by_calls.made_by;
   }
 
   const programs::Targets& targets_;
@@ -125,6 +152,14 @@ class Makers {
   std::vector<Result<drivers::Driver, std::string>> made_{};
   Attempt attempt_{};
 };
+
+/// A throw inside a library refuses the call only if the labeller agrees. A documented throw always does.
+void judge_refusal(const blame::Labeller& labeller, Defect& d) {
+  if (d.label != Label::rejected_argument)
+    d.kept.refusal.clear();
+  else if (d.kept.refusal.empty() && d.cause->is_by_throw && labeller.is_documented(*d.cause))
+    d.kept.refusal = "it is documented";
+}
 
 }  // namespace
 
@@ -144,7 +179,13 @@ void label_all(const programs::Targets& targets, const programs::Project* projec
   };
   const blame::Labeller labeller(classes, source, targets.methods.front().encoding);
   for (Defect& d : findings.defects) {
+    if (d.kept.breakage) {
+      d.label = Label::bug;
+      d.label_reason = "the input is valid";
+      continue;
+    }
     labeller.label(d);
+    if (!targets.methods.front().program.keeping.invariants.empty()) judge_refusal(labeller, d);
     if (d.label != Label::unreached_state) continue;
     const auto* entry =
         d.cause->stack.empty() ? nullptr : labeller.method_of(d.cause->stack.back());
@@ -160,7 +201,7 @@ void tell_what_makes(const programs::Targets& targets, const Settings& settings,
                      const programs::Project* project) {
   if (!targets.java || targets.methods.empty() || findings.defects.empty()) return;
   label_all(targets, project, findings);
-  if (settings.calls) Makers(targets, settings, begin, java).tell(findings);
+  if (settings.calls || !targets.methods.front().program.keeping.invariants.empty()) Makers(targets, settings, begin, java).tell(findings);
 }
 
 }  // namespace heapsum::check

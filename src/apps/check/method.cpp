@@ -11,6 +11,7 @@
 #include <heapsum/explore/engine.hpp>
 #include <heapsum/java/capacity.hpp>
 #include <heapsum/programs/proof_gaps.hpp>
+#include <heapsum/syntax/keeping.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/ladder.hpp>
 #include <heapsum/task/reasons.hpp>
@@ -94,6 +95,7 @@ class MethodRun {
     explore::Hooks hooks;
     hooks.on_path = [&](std::uint64_t, const Config& c) {
       if (beyond_.takes_turns) put_off_pause(budget, ++paths);
+      kept_.see(c);
       if (is_left_out(task_.target, c.outcome(), beyond_.ignored))
         return ledger_.look_at(c.history);
       if (semantics::is_error(c.outcome().kind) || c.outcome().kind == OutcomeKind::cut)
@@ -101,7 +103,7 @@ class MethodRun {
       const auto origin = ledger_.see(c);
       if (beyond_.accepted.arrays && places_->java() != nullptr && !is_cut_at_capacity_)
         is_cut_at_capacity_ = java::is_cut_at_capacity(*places_->java(), c);
-      if (origin && java_.on_confirmed) hand_over(*origin, c);
+      if (origin && java_.on_confirmed && !needs_all_paths(*origin)) hand_over(*origin, c);
       // It starts beside the exploration.
       if (java_.machine != nullptr && ledger_.failures().size() == 1) java_.machine->warm_up();
     };
@@ -113,6 +115,13 @@ class MethodRun {
     const auto joins = [this](const Config& c) { ledger_.look_at(c.history); };
     if (beyond_.rounds && !beyond_.shown) leave_time_for_induction(program_, budget);
     return desk_.search(budget, hooks, {joins});
+  }
+
+  /// The excuse of a throw depends on all its paths, and a broken invariant after one makes two defects.
+  bool needs_all_paths(const Ledger::Origin& origin) const {
+    return syntax::keeps_invariants(program_) &&
+           (origin.site.kind == OutcomeKind::exception ||
+            (syntax::is_kept(program_, origin.site.where) && !origin.calls.empty()));
   }
 
   /// The run may not live to the end of the search.
@@ -156,6 +165,9 @@ class MethodRun {
         (ledger_.is_vacuous() || is_all_dropped(result)) && result.stop == explore::Stop::finished;
     if (m.vacuous)
       searched_.gaps.push_back({Gap::Kind::unexplored, "no input satisfies what it assumes"});
+    kept_.amend(desk_, result, searched_.gaps);
+    if (ledger_.failures().empty() && result.stop == explore::Stop::finished)
+      m.uncovered = kept_.uncovered(desk_);
     if (places_->java() != nullptr && java_.hunt == nullptr && m.complete > 0 &&
         result.stop == explore::Stop::finished)
       m.unreached = ledger_.taken().unreached(task_.target, *places_->java());
@@ -169,6 +181,7 @@ class MethodRun {
   }
 
   void add_gaps_of_program() {
+    if (auto gap = unasserted_write(task_.target)) searched_.gaps.push_back(*std::move(gap));
     const std::vector<std::string> lasting = programs::gaps_beside_stubs(task_.target);
     for (std::string& reason : task::reasons_of_program(task_)) {
       const bool is_stub = std::ranges::count(lasting, reason) == 0;
@@ -232,6 +245,7 @@ class MethodRun {
 
   /// Of Java, the sites that the entry's source file has. All others are properties only if they fail.
   bool is_listed(const Site& site) {
+    if (syntax::is_kept(program_, site.where)) return true;
     if (beyond_.ignored.contains(site.kind)) return false;
     if (places_->java() == nullptr) return true;
     if (file_of(site.where) != file_of(program_[program_.entry].body)) return false;
@@ -253,7 +267,8 @@ class MethodRun {
   std::optional<report::DescribedPlaces> places_;
   std::size_t described_ = program_.exprs.size();  // expressions that places_ knows
   Ledger ledger_;
-  const Explored explored_{task_, desk_, *places_, ledger_};
+  KeptPaths kept_{task_};
+  const Explored explored_{task_, desk_, *places_, ledger_, kept_, beyond_.ignored};
   EarlyDefects early_{};
   verdict::Searched searched_{};
   CheckedMethod checked_{};

@@ -81,7 +81,7 @@ bool draw(const CheckFindings& f, const std::string& folder) {
     path.number = i + 1;
     path.outcome = d.kind;
     path.where = d.where;
-    path.heap = d.heap;
+    path.heap = d.kept.breakage ? d.kept.breakage->picture : d.heap;
     Output out(fmt::format("{}/defect-{}.dot", folder, i + 1));
     const auto writer = report::make_dot_writer(out.stream());
     writer->path(path);

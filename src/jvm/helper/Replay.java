@@ -37,6 +37,8 @@ final class Replay {
   private final Map<Integer, Made> made = new HashMap<>();
   private final List<String[]> statics = new ArrayList<>();
   private final List<String> arguments = new ArrayList<>();
+  /** The operands of a kept invariant that are neither the receiver nor an argument. */
+  private static final int RESULT = 256, OUTER = 257;
   private final List<String[]> kept = new ArrayList<>();
   private final Keys keys = new Keys(this::isStub);
   private Object result;
@@ -423,8 +425,12 @@ final class Replay {
     Object receiver = call[4].equals("static") ? null : value("#0", Object.class);
     if (!call[4].equals("static") && receiver == null) throw new IllegalStateException("no receiver");
     try {
-      result = invoke(method, receiver, values);
-      for (String[] invariant : kept) assertKept(invariant, receiver, values);
+      result = null;
+      try {
+        result = invoke(method, receiver, values);
+      } finally {
+        for (String[] invariant : kept) assertKept(invariant, receiver, values);
+      }
     } catch (Throwable thrown) {
       exception = thrown;
     }
@@ -435,23 +441,41 @@ final class Replay {
 
   /** The words are: kept, class, method, static or virtual, file, line, and the numbers of the operands. */
   private void assertKept(String[] words, Object receiver, Object[] values) throws Throwable {
+    Class<?> owner = named(words[1]);
     Object[] operands = new Object[words.length - 6];
+    boolean isOfResult = false;
     for (int i = 0; i < operands.length; ++i) {
       int number = Integer.parseInt(words[6 + i]);
-      operands[i] = number == 0 ? receiver : values[number - 1];
+      isOfResult |= number == RESULT;
+      operands[i] = number == 0 ? receiver : number == RESULT ? result : number == OUTER ? outer(receiver, owner) : values[number - 1];
     }
     boolean isStatic = words[3].equals("static");
-    if (!isStatic && operands[0] == null) return;
     Object[] given = isStatic ? operands : new Object[0];
-    for (Method m : named(words[1]).getDeclaredMethods())
-      if (m.getName().equals(words[2]) && m.getParameterCount() == given.length && m.getReturnType() == boolean.class) {
-        if ((Boolean) invoke(m, isStatic ? null : operands[0], given)) return;
-        AssertionError broken = new AssertionError(words[2] + " is false");
-        String owner = m.getDeclaringClass().getName();
-        broken.setStackTrace(new StackTraceElement[] {new StackTraceElement(owner, words[2], words[4], Integer.parseInt(words[5]))});
+    for (Method m : owner.getDeclaredMethods())
+      if (m.getName().equals(words[2]) && m.getParameterCount() == given.length) {
+        if (isStatic ? isOfResult && !m.getParameterTypes()[0].isInstance(result) : !owner.isInstance(operands[0])) return;
+        AssertionError broken = new AssertionError(words[2] + " does not return true");
+        try {
+          if (!Boolean.FALSE.equals(invoke(m, isStatic ? null : operands[0], given))) return;
+        } catch (Throwable thrown) {
+          broken.initCause(thrown);
+        }
+        broken.setStackTrace(new StackTraceElement[] {new StackTraceElement(owner.getName(), words[2], words[4], Integer.parseInt(words[5]))});
         throw broken;
       }
     throw new IllegalStateException("no invariant " + words[2]);
+  }
+
+  /** Returns the nearest object of the class around an inner object, or null. */
+  private static Object outer(Object inner, Class<?> wanted) throws IllegalAccessException {
+    for (Class<?> c = inner.getClass(); c != null; c = c.getSuperclass())
+      for (java.lang.reflect.Field f : c.getDeclaredFields())
+        if (f.getName().startsWith("this$")) {
+          f.setAccessible(true);
+          Object next = f.get(inner);
+          return next == null || wanted.isInstance(next) ? next : outer(next, wanted);
+        }
+    return null;
   }
 
   /** A method handle reaches private code of the JDK too, but each new signature makes the JVM generate classes. */

@@ -170,6 +170,11 @@ class Evaluator {
   Value of(State& s, ExprId at, const syntax::Throw& e);
   Value of(State& s, ExprId at, const syntax::Try& e);
   Value with_handlers(State& s, const syntax::Try& e);
+  // The invariants of --keeps (invariants.cpp).
+  Term assumed_invariant(State& s, ExprId condition);
+  Term asserted_invariant(State& s, ExprId assertion, ExprId condition);
+  void break_invariant(Term when, std::string what = name_of_error(OutcomeKind::invariant));
+  Value keeping_attempt(State& s, const syntax::Try& e);
   [[nodiscard]] Evaluation::Reached reached(OutcomeKind kind, std::string what, ExprId at) const;
   [[nodiscard]] bool is_in_source(ExprId at) const;
   [[nodiscard]] Obligation as_reported(Obligation o) const;
@@ -249,6 +254,7 @@ class Evaluator {
   std::vector<Activation> stack_;
   std::deque<Recursion> recursions_;  // around the expression
   std::vector<Flight> flights_;
+  std::optional<ExprId> asserted_;  // the assertion of --keeps whose invariant runs
   std::vector<Cut> cuts_;
   std::size_t quantifier_depth_ = 0;  // of the stack at the innermost quantifier
   int tries_ = 0;                     // around the expression

@@ -5,6 +5,8 @@
 #include <heapsum/base/match.hpp>
 #include <heapsum/syntax/operators.hpp>
 
+#include <heapsum/syntax/keeping.hpp>
+
 #include "evaluator.hpp"
 
 namespace heapsum::prover {
@@ -148,7 +150,8 @@ Value Evaluator::of(State& s, ExprId at, const syntax::Convert& e) {
 
 /// No handler catches it.
 Value Evaluator::of(State& s, ExprId at, const syntax::Assert& e) {
-  const Term holds = eval(s, e.condition).term;
+  const Term holds = syntax::is_kept(program_, at) ? asserted_invariant(s, at, e.condition)
+                                                   : eval(s, e.condition).term;
   if (s.is_dead) return {};
   const OutcomeKind kind = semantics::failure_of(e.duty);
   Evaluation::Reached failure = reached(kind, name_of_error(kind), at);
@@ -158,8 +161,12 @@ Value Evaluator::of(State& s, ExprId at, const syntax::Assert& e) {
   return {kTrue};
 }
 
-Value Evaluator::of(State& s, ExprId, const syntax::Assume& e) {
-  const Term holds = eval(s, e.condition).term;
+Value Evaluator::of(State& s, ExprId at, const syntax::Assume& e) {
+  const bool is_invariant =
+      syntax::keeps_invariants(program_) && std::ranges::count(program_.assumptions, at) > 0;
+  const Term holds = is_invariant ? assumed_invariant(s, e.condition) : eval(s, e.condition).term;
+  if (asserted_ && !s.is_dead && program_.keeping.own_assumptions.contains(at))
+    break_invariant(t_.both(m_.paths.reached(s), t_.no(holds)));
   m_.paths.assume(s, holds);
   return {kTrue};
 }

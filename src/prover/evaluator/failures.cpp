@@ -113,7 +113,8 @@ void Evaluator::pass_on(Flight flight) {
   }
 }
 
-Value Evaluator::of(State& s, ExprId, const syntax::Try& e) {
+Value Evaluator::of(State& s, ExprId at, const syntax::Try& e) {
+  if (at == program_.keeping.attempt) return keeping_attempt(s, e);
   if (!e.finally) return with_handlers(s, e);
   const std::size_t from = flights_.size();
   ++tries_;

@@ -57,6 +57,9 @@ std::string bound_word(const syntax::Program& program, const Naming& naming,
     case Bound::branches: return "decisions of a branch";
     case Bound::conditions: return "number of conditions";
     case Bound::stack: return "depth of the stack";
+    case Bound::levels: return "k";
+    case Bound::assumed_iterations:
+    case Bound::asserted_work: return "limit of the invariant";
     case Bound::none: break;
   }
   return {};

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/unicode.hpp>
+#include <heapsum/syntax/keeping.hpp>
 
 #include "java/nodes.hpp"
 
@@ -60,9 +61,29 @@ Tested tested(const FrontEnd& source, ExprId at, DecisionKind kind) {
 const syntax::Invoke* assumed_call(const syntax::Program& program, ExprId at) {
   const auto* assume = as<syntax::Assume>(program, at);
   if (assume == nullptr || std::ranges::count(program.assumptions, at) == 0) return nullptr;
-  const auto* unless_null = as<syntax::Or>(program, assume->condition);
-  return as<syntax::Invoke>(program,
-                            unless_null != nullptr ? unless_null->right : assume->condition);
+  return &syntax::invariant_call(program, at);
+}
+
+/// The assertion of --keeps stands at the method under test, and its text names the invariant and the object.
+PlaceInSource place_of_kept(const FrontEnd& source, ExprId at) {
+  const syntax::Program& program = source.program();
+  const syntax::Invoke& call = syntax::invariant_call(program, at);
+  std::string of;
+  if (!call.of_class || call.arguments.size() == 1) {
+    ExprId object = call.of_class ? call.arguments[0] : call.object;
+    if (const auto* cast = as<syntax::Cast>(program, object)) object = cast->object;
+    const auto* variable = as<syntax::Variable>(program, object);
+    of = variable == nullptr                        ? " of the outer object"
+         : variable->name == syntax::kResultOfEntry ? " of the result"
+         : variable->name == "this"                 ? ""
+                                                    : " of " + source.variable_name(variable->name);
+  }
+  PlaceInSource place = located(
+      program, at,
+      {fmt::format("{}{} after {}", source.method_name(call.target), of, source.entry())});
+  // Baselines know the assertion by this text, and by its method.
+  if (program.is_from_class_files()) place.compiled_text = "assert";
+  return place;
 }
 
 /// The source has no such `assume`, so the option stands for it, at the assumed method.
@@ -106,7 +127,9 @@ DescribedPlaces::Described& DescribedPlaces::described(ExprId where) {
   const auto [at, added] = described_.try_emplace(where);
   if (added) {
     const FrontEnd::Expression shown = source_->expression(where);
-    const auto assumption = place_of_assumption(*source_, where);
+    const auto assumption = syntax::is_kept(program(), where)
+                                ? place_of_kept(*source_, where)
+                                : place_of_assumption(*source_, where);
     at->second = {assumption ? *assumption : located(program(), where, shown), shown.is_internal};
   }
   return at->second;

@@ -6,12 +6,27 @@
 
 #include "grounds/grounds.hpp"
 #include "json_parts.hpp"
+#include "text/kept_text.hpp"
 
 namespace heapsum::report {
 
 using nlohmann::json;
 
 std::string json_text(const PathGraph& graph) { return text_of(part(graph)); }
+
+namespace {
+
+json json_of(const Breakage& b) {
+  json result = {{"test", part(b.test)},   {"failure", failure_sentence(b)},
+                 {"node", b.node},         {"writes", json::array()},
+                 {"before", b.before},     {"after", b.after},
+                 {"heap", part(b.picture)}, {"are_writes_of_node", b.are_writes_of_node}};
+  for (const PlaceInSource& write : b.writes) result["writes"].push_back(part(write));
+  if (!b.after_throw.empty()) result["after_throw"] = b.after_throw;
+  return result;
+}
+
+}  // namespace
 
 json to_json(const Defect& d) {
   json result = {{"kind", d.is_endless_loop() ? title(d) : std::string(word(d.kind))},
@@ -36,6 +51,7 @@ json to_json(const Defect& d) {
   if (!d.label_reason.empty()) result["label_reason"] = d.label_reason;
   if (!d.scenario.statements.empty()) result["java"] = d.scenario.statements;
   if (d.is_outside_states) result["outside_states"] = true;
+  if (d.kept.breakage) result["broken"] = json_of(*d.kept.breakage);
   if (!d.fingerprint.empty()) result["fingerprint"] = d.fingerprint;
   return result;
 }
@@ -86,6 +102,8 @@ json json_of(const MethodCheck& m) {
                  {"options", to_json(m.options)},
                  {"paths", {{"complete", m.complete}, {"cut", m.cut}, {"excluded", m.excluded}}}};
   if (m.induction) result["induction"] = json_of(*m.induction);
+  if (const std::string text = covered_inputs(m); !text.empty()) result["covered"] = text;
+  if (!m.uncovered.empty() && m.gate() != Verdict::safe) result["uncovered"] = m.uncovered;
   if (m.proof) result["proof"] = json_of(*m.proof);
   if (m.states) result["state_search"] = to_json(*m.states);
   if (m.lists_unreached())

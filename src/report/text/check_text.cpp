@@ -29,6 +29,7 @@
 #include "built_text.hpp"
 #include "describe/closed_condition.hpp"
 #include "folded_defects.hpp"
+#include "kept_text.hpp"
 #include "grounds/grounds.hpp"
 #include "similar_reasons.hpp"
 #include "text_layout.hpp"
@@ -92,6 +93,7 @@ class CheckText {
       lines("thrown", {fmt::format("at {}{}{}", shown(f_.sources, *at),
                                    at->text.empty() ? "" : ": ", at->readable_text())});
     if (!d.unconfirmed.empty()) lines("because", {d.unconfirmed});
+    if (d.kept.breakage) breakage(d, *d.kept.breakage);
     const bool is_listed =
         f_.has_built_inputs && !d.made_by.empty() && !d.scenario.statements.empty();
     if (is_listed)
@@ -100,12 +102,13 @@ class CheckText {
       lines("calls", {fmt::format("reached by {}", fmt::join(d.made_by, "; "))});
     const bool is_input_plain = brevity_ < Brevity::one_counterexample && !is_by_class_ &&
                                 without_fields(d.condition, d.library_fields) == d.condition;
-    if (d.made_by.empty() || is_input_plain || wants_whole(style_)) {
+    const bool has_structure = d.kept.breakage && !style_.verbose;
+    if (!has_structure && (d.made_by.empty() || is_input_plain || wants_whole(style_))) {
       lines("values", d.values);
       lines("call", {d.call});
       condition(d);
     }
-    if (d.input && !d.input->java) literal(*d.input);
+    if (d.input && !d.input->java && !has_structure) literal(*d.input);
     if (!d.not_made.empty()) lines("calls", {d.not_made});
     replay(d);
     if (d.label)
@@ -116,6 +119,23 @@ class CheckText {
   }
 
  private:
+  void breakage(const Defect& d, const Breakage& b) {
+    lines("test", {fmt::format("{}: {}", place(b.test), failure_sentence(b))});
+    std::vector<std::string> writes;
+    for (const PlaceInSource& write : b.writes)
+      writes.push_back(fmt::format("{}: {}", place(write), write.readable_text()));
+    if (!b.are_writes_of_node) writes.insert(writes.begin(), without_write(b));
+    lines("writes", writes);
+    lines("call", {d.entry + (b.arguments.empty() ? "" : " with " + b.arguments) +
+                   (b.after_throw.empty() ? "" : ", which throws " + b.after_throw)});
+    rows("  before", b.before);
+    rows("  after", b.after);
+  }
+
+  void rows(const char* label, const std::vector<std::string>& all) {
+    for (const std::string& row : all) out_ << ink_.faint(padded(std::exchange(label, ""), 10)) << row << '\n';
+  }
+
   /// Each stays on one line, so that it can be copied.
   void statements(const std::vector<std::string>& all) {
     for (const std::string& statement : all) out_ << "    " << statement << '\n';
@@ -194,7 +214,9 @@ class CheckText {
     const auto is_bug = [](const Defect& d) {
       return d.label.value_or(Label::bug) <= Label::broken_law || d.is_of_law();
     };
-    if (f_.defects.empty() || std::ranges::any_of(f_.defects, is_bug) || f_.has_built_inputs)
+    const auto keeps = [](const MethodCheck& m) { return m.options.keeps_invariants; };
+    if (f_.defects.empty() || std::ranges::any_of(f_.defects, is_bug) || f_.has_built_inputs ||
+        std::ranges::any_of(f_.methods, keeps))
       return;
     if (!std::ranges::all_of(f_.defects, blames_caller))
       fmt::print(out_, "hint: no bug was found; {} only the objects that public calls build\n",
@@ -301,17 +323,13 @@ class CheckText {
 
   void literal(const HeapLiteral& input) {
     const std::string text = to_json(input);
-    std::vector<std::string> rows;
+    std::vector<std::string> all;
     for (std::size_t at = 0; at < text.size();) {
       const std::size_t end = std::min(text.find('\n', at), text.size());
-      rows.push_back(text.substr(at, end - at));
+      all.push_back(text.substr(at, end - at));
       at = end + 1;
     }
-    const char* label = "  input";
-    for (const std::string& row : rows) {
-      out_ << ink_.faint(padded(label, 10)) << row << '\n';
-      label = "";
-    }
+    rows("  input", all);
   }
 
   void trace(const std::vector<Decision>& decisions) {
@@ -393,12 +411,14 @@ class CheckText {
                  m.vacuous ? ink_.warning(padded(verdict, 12)) : padded_verdict(m.verdict),
                  looked_at(m));
       const std::vector<std::string> reasons = new_reasons(m);
+      const Verdict gate = m.gate();
+      if (!m.uncovered.empty() && (gate == Verdict::within_bounds || gate == Verdict::inconclusive))
+        item('-', m.uncovered);
       for (const std::string& reason : reasons) item('-', reason);
       if (m.states) states(*m.states, reasons);
       if (m.induction) induction(*m.induction, m.verdict);
       if (m.proof && m.verdict == Verdict::inconclusive) not_proved(*m.proof);
-      if (m.verdict == Verdict::within_bounds && m.options.invariant == "unfold")
-        item('+', covered_by_unfolding(m));
+      if (const std::string text = covered_inputs(m); !text.empty()) item('+', text);
       if (m.lists_unreached()) unreached(m.unreached);
     }
   }
@@ -438,18 +458,6 @@ class CheckText {
   void unreached(const std::vector<UnreachedLines>& files) {
     for (const UnreachedLines& in : files)
       item('?', fmt::format("no explored path reached {}:{}", in.file, fmt::join(in.lines, ", ")));
-  }
-
-  /// In a balanced tree a short descent also limits the height, so this never says "any size".
-  static std::string covered_by_unfolding(const MethodCheck& m) {
-    std::string text = "covered: every valid input";
-    if (m.options.k) text += " of up to " + counted(*m.options.k, "level");
-    if (m.options.max_array_length) text += " within the bound on arrays";
-    if (m.cut > 0 && m.options.unwind)
-      text +=
-          fmt::format(" on which {} needs at most {} iterations or nested calls",
-                      m.entry.substr(m.entry.rfind('.', m.entry.find('(')) + 1), *m.options.unwind);
-    return text;
   }
 
   /// "for any number of iterations, by induction on 1 loop"

@@ -275,7 +275,8 @@ Result<Program, Diagnostics> check_types(Program program) {
 
 Result<Program, Diagnostics> load(Source source, const std::string& entry,
                                   const std::vector<std::string>& assumed, Unfit unfit,
-                                  const std::optional<ByContract>& contracts) {
+                                  const std::optional<ByContract>& contracts,
+                                  const std::optional<Keeps>& keeps) {
   auto parsed = parse(std::move(source), entry);
   if (!parsed) return parsed;
   Program program = std::move(parsed).value();
@@ -294,7 +295,7 @@ Result<Program, Diagnostics> load(Source source, const std::string& entry,
     if (auto wrong = apply_contracts(program, checked.value(), by))
       return refused(*std::move(wrong));
   }
-  if (auto wrong = assume_all(program, invariants, unfit)) return refused(*std::move(wrong));
+  if (auto wrong = assume_all(program, invariants, unfit, keeps)) return refused(*std::move(wrong));
   return check_types(std::move(program));
 }
 

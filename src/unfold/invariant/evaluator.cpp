@@ -34,6 +34,8 @@ class Evaluator {
   }
 
   Expr invoked(MethodId m, const Exprs& arguments) {
+    if (hooks_.effects != nullptr)
+      if (const auto result = hooks_.effects->instead_of(m, arguments, state_.guard)) return *result;
     const auto recursion =
         recursion_of([&](const Recursion& r) { return r.method == m && !r.loop; });
     return recursion ? called(*recursion, arguments)[0] : body_of(m, arguments);
@@ -83,6 +85,11 @@ class Evaluator {
   [[nodiscard]] bool is_dead() const { return is(state_.guard, logic_.no); }
   [[nodiscard]] syntax::Type type_of(ExprId e) const { return program_[e].type; }
 
+  [[nodiscard]] Expr known(const Expr& condition) const {
+    return hooks_.effects != nullptr ? hooks_.effects->known(condition) : condition;
+  }
+  void narrow(State& state) const { state.guard = known(state.guard); }
+
   Expr value(ExprId e) {
     constexpr unsigned kMostDepth = 600, kMostSteps = 200'000;
     if (is_dead()) return logic_.default_of(type_of(e));
@@ -94,6 +101,7 @@ class Evaluator {
         std::visit([this](const auto& node) { return Expr(of(node)); }, program_[e].node);
     --depth_;
     at_ = outer;
+    narrow(state_);
     return is_dead() ? logic_.default_of(type_of(e)) : result;
   }
 
@@ -121,7 +129,7 @@ class Evaluator {
   }
 
   void fail_if(const Expr& condition, OutcomeKind kind) {
-    const Expr guard = logic_.both(state_.guard, state_.simplified(logic_, condition));
+    const Expr guard = logic_.both(state_.guard, known(state_.simplified(logic_, condition)));
     if (is(guard, logic_.no)) return;
     hooks_.fail({kind, at_}, guard);
     if (is(guard, state_.guard)) state_.guard = logic_.no;
@@ -130,7 +138,7 @@ class Evaluator {
   /// Runs each side under its condition, and merges them.
   template <typename Then, typename Else>
   Exprs branch(const Expr& test, const Then& then, const Else& otherwise) {
-    const Expr condition = state_.simplified(logic_, test);
+    const Expr condition = known(state_.simplified(logic_, test));
     if (is(condition, logic_.yes)) return then();
     if (is(condition, logic_.no)) return otherwise();
     const State before = state_;
@@ -138,7 +146,9 @@ class Evaluator {
     Exprs values = then();
     Valued first{std::exchange(state_, before), std::move(values)};
     state_.assume(logic_, logic_.negated(condition));
+    narrow(state_);
     values = otherwise();
+    narrow(first.state);
     Valued both = merged(logic_, condition, std::move(first), {state_, std::move(values)});
     state_ = both.state;
     return both.values;
@@ -185,7 +195,8 @@ class Evaluator {
     if (e.on_references && (may_be_box(e.left) || may_be_box(e.right)))
       refuse("compares the identity of a boxed number");
     if (e.on_references && hooks_.compare) hooks_.compare(a, b);
-    return logic_.same(a, b);
+    return e.on_references && hooks_.effects != nullptr ? hooks_.effects->same(a, b)
+                                                        : logic_.same(a, b);
   }
 
   [[nodiscard]] bool may_be_box(ExprId e) const {
@@ -278,8 +289,16 @@ class Evaluator {
   /// Goes on with the states that have jumped to the label. Returns false if there are none.
   bool land(Label at) {
     const auto arrived = jumps_.extract(at);
-    if (arrived) state_ = merged(logic_, arrived.mapped()).state;
-    return static_cast<bool>(arrived);
+    if (!arrived || !keep_living(arrived.mapped())) return false;
+    state_ = merged(logic_, arrived.mapped()).state;
+    return true;
+  }
+
+  /// Drops the states that an effect has decided against. Returns whether one is left.
+  bool keep_living(std::vector<Valued>& all) const {
+    for (Valued& one : all) narrow(one.state);
+    std::erase_if(all, [&](const Valued& one) { return is(one.state.guard, logic_.no); });
+    return !all.empty();
   }
 
   Expr of(const syntax::While&) {
@@ -294,8 +313,8 @@ class Evaluator {
   Expr of(const syntax::Blocks& e) {
     const ExprId owner = at_;
     jump({owner, 0});
-    const std::vector<Valued> ends = run_blocks(owner, e, nullptr);
-    if (ends.empty()) return logic_.null;
+    std::vector<Valued> ends = run_blocks(owner, e, nullptr);
+    if (!keep_living(ends)) return logic_.null;
     const Valued end = merged(logic_, ends);
     state_ = end.state;
     return end.values[0];
@@ -375,7 +394,7 @@ class Evaluator {
       Exprs results = called(id, values_of(recursion.parameters));
       ends.push_back({state_, std::move(results)});
     }
-    return ends.empty() ? defaults_of(recursion) : merged(logic_, ends).values;
+    return keep_living(ends) ? merged(logic_, ends).values : defaults_of(recursion);
   }
 
   // Objects and calls.
@@ -423,6 +442,8 @@ class Evaluator {
   }
 
   Expr of(const syntax::New& e) const {
+    if (hooks_.effects != nullptr)
+      if (const auto object = hooks_.effects->allocated(e.of)) return *object;
     if (!plan_.roles.builders.contains(e.of))
       refuse(fmt::format("allocates an object of class {}", e.class_name));
     return logic_.printed;
@@ -528,11 +549,21 @@ class Evaluator {
     return recursion_of([&](const Recursion& r) { return r.loop && r.loop->head == head; });
   }
 
+  /// As on the machine, the variable is read after the value has been computed.
+  Expr of(const syntax::WriteField& e) {
+    if (hooks_.effects == nullptr) refuse(fmt::format("writes the field {}", e.field));
+    const Expr v = used(e.value);
+    if (is_dead()) return v;
+    const Expr holder =
+        e.of_class ? logic_.statics : state_.locals[e.object.index()].value_or(logic_.null);
+    if (!e.of_class) fail_if(is_null(holder), OutcomeKind::null_dereference);
+    if (!is_dead() && !is(holder, logic_.printed))
+      hooks_.effects->write(e, holder, v, state_.guard);
+    return v;
+  }
+
   // What cannot be folded.
 
-  Expr of(const syntax::WriteField& e) const {
-    refuse(fmt::format("writes the field {}", e.field));
-  }
   Expr of(const syntax::WriteElement&) const { refuse("writes an array"); }
   Expr of(const syntax::ReadElement&) const { refuse("reads an array"); }
   Expr of(const syntax::NewArray&) const { refuse("allocates an array"); }

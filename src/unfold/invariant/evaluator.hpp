@@ -20,6 +20,29 @@ struct Site {
   auto operator<=>(const Site&) const = default;
 };
 
+/// The heap of code that may write and allocate. A guard is the condition under which the evaluation gets there.
+///
+/// There is one heap for both sides of a branch, so an effect has to decide its guard. `known` then tells the other side that
+/// it is dead.
+class Effects {
+ public:
+  Effects() = default;
+  Effects(const Effects&) = delete;
+  Effects& operator=(const Effects&) = delete;
+  virtual ~Effects() = default;
+
+  /// Returns the condition without the parts that are decided.
+  virtual Expr known(const Expr& condition) = 0;
+  virtual void write(const syntax::WriteField& e, const Expr& holder, const Expr& value,
+                     const Expr& guard) = 0;
+  /// Returns nothing for a class that the heap cannot hold.
+  virtual std::optional<Expr> allocated(syntax::ClassId of) = 0;
+  virtual Expr same(const Expr& a, const Expr& b) = 0;
+  /// Returns the result of a call whose body need not run.
+  virtual std::optional<Expr> instead_of(syntax::MethodId m, const Exprs& arguments,
+                                         const Expr& guard) = 0;
+};
+
 /// Each guard is the condition under which this level gets to the read, the call or the error, if no earlier error ends it.
 /// The hooks are called in the order of every execution.
 struct Hooks {
@@ -35,6 +58,7 @@ struct Hooks {
   std::function<bool(syntax::ExprId, const Expr& overflows)> may_wrap{};
   /// For the search for roots: each recursive call goes to `call` as it is.
   bool has_roots = true;
+  Effects* effects = nullptr;  // unset: the code must have none
 };
 
 /// These throw a `Misfit` at code that cannot be folded. Once a program has a plan, only a rare use of a box does that.

@@ -130,6 +130,8 @@ class LoopFinder {
       const syntax::Node& node = program_[e].node;
       if (const auto* v = std::get_if<syntax::Variable>(&node))
         used.emplace(v->slot, program_[e].type);
+      if (const auto* w = std::get_if<syntax::WriteField>(&node); w != nullptr && !w->of_class)
+        used.emplace(w->object, declared_type(w->object));
       if (const auto* a = std::get_if<syntax::Assign>(&node)) {
         assigned.insert(a->slot);
         used.emplace(a->slot, declared_type(a->slot));
@@ -149,6 +151,8 @@ class LoopFinder {
       loop.outputs.push_back(variable);
       recursion.results.push_back(type);
     }
+    loop.assigned = std::move(assigned);
+    loop.bodies = bodies;
     recursion.loop = std::move(loop);
     return recursion;
   }
@@ -164,6 +168,7 @@ class LoopFinder {
       if (const auto* let = std::get_if<syntax::Let>(&program_[e].node);
           let != nullptr && let->slot == slot)
         return let->type.resolved;
+    if (slot.index() == 0) return {syntax::Type::Kind::object, program_[method_].owner};
     const auto& parameters = program_[method_].parameters;
     const bool is_parameter = slot.index() >= 1 && slot.index() <= parameters.size();
     return is_parameter ? parameters[slot.index() - 1].type.resolved : syntax::Type{};
@@ -225,6 +230,24 @@ std::vector<Recursion> recursions_of(const Program& program, const syntax::Roles
     if (graph.callees({m}).contains(m)) all.push_back(recursion_of(program, m));
     LoopFinder(program, roles, m).add_to(all);
   }
+  return all;
+}
+
+std::vector<Recursion> recursions_under(const Program& program, const syntax::Roles& roles,
+                                        MethodId first) {
+  const CallGraph graph(program, roles);
+  std::vector<Recursion> all;
+  std::set<MethodId> seen, active, called_again;
+  const auto visit = [&](const auto& self, MethodId m) -> void {
+    if (active.contains(m) && called_again.insert(m).second)
+      all.push_back(recursion_of(program, m));
+    if (!seen.insert(m).second) return;
+    LoopFinder(program, roles, m).add_to(all);
+    active.insert(m);
+    for (const MethodId callee : graph.called_in(program[m].body)) self(self, callee);
+    active.erase(m);
+  };
+  visit(visit, first);
   return all;
 }
 

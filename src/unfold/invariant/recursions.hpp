@@ -9,6 +9,10 @@ namespace heapsum::unfold {
 /// Their roots are not chosen yet.
 std::vector<Recursion> recursions_of(const syntax::Program& program, const syntax::Roles& roles);
 
+/// Returns the loops that a call of the method may run, and at least one method of each cycle of calls.
+std::vector<Recursion> recursions_under(const syntax::Program& program, const syntax::Roles& roles,
+                                        syntax::MethodId first);
+
 std::set<syntax::MethodId> methods_called_in(const syntax::Program& program,
                                              const syntax::Roles& roles, syntax::ExprId whole);
 

@@ -46,7 +46,7 @@ void Completion::close_waiting() {
   for (const Closure& closure : closures_) closed.insert(closure.subtree);
   for (const Subtree& subtree : calls_.subtrees())
     if (subtree.waits() && !closed.contains(&subtree)) closures_.push_back(closure_of(subtree));
-  for (; closed_rechecks_ < rechecks_.all().size(); ++closed_rechecks_) {
+  for (; closes_rechecks_ && closed_rechecks_ < rechecks_.all().size(); ++closed_rechecks_) {
     const Recheck& call = rechecks_.all()[closed_rechecks_];
     if (call.is_unfolded) continue;
     closures_.push_back({.subtree = nullptr,

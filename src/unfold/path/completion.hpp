@@ -10,7 +10,8 @@ namespace heapsum::unfold {
 class Completion {
  public:
   /// With `to_the_end`, no lemma stands in for a subtree, so that a model is a whole input.
-  enum class Depth : std::uint8_t { with_lemmas, to_the_end };
+  /// With `of_input`, the calls on the changed heap stay open too, so only a concrete run can tell how they end.
+  enum class Depth : std::uint8_t { with_lemmas, to_the_end, of_input };
   Completion(Session& session, Depth depth)
       : logic_(session.logic),
         facts_(session.facts),
@@ -18,6 +19,7 @@ class Completion {
         rechecks_(session.rechecks),
         lemmas_(depth == Depth::with_lemmas ? &session.existence : nullptr),
         levels_(session.limits.levels),
+        closes_rechecks_(depth != Depth::of_input),
         scope_(facts_) {}
 
   /// Gives up, with `unknown`, after a fixed number of rounds and of calls. After `sat`, the facts have a model.
@@ -47,6 +49,7 @@ class Completion {
   Rechecks& rechecks_;
   Existence* lemmas_;
   std::uint32_t levels_;
+  bool closes_rechecks_;
   Scope scope_;
   std::vector<Closure> closures_;
   std::vector<const Subtree*> unfolded_;

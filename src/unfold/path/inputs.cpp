@@ -4,6 +4,7 @@
 
 #include <heapsum/base/match.hpp>
 #include <heapsum/semantics/deferred.hpp>
+#include <heapsum/syntax/keeping.hpp>
 
 #include "path/completion.hpp"
 #include "path/session.hpp"
@@ -183,10 +184,18 @@ Exprs pin(Session& s, const InputHeap& input) {
 
 std::optional<InputHeap> completed_input(Session& session, std::optional<std::size_t> most) {
   Completion completion(session, Completion::Depth::to_the_end);
-  if (completion.run(most) != Answer::sat ||
-      simplify(session, completion.assumptions()) != Answer::sat)
+  const auto input_of = [&](const Completion& done) -> std::optional<InputHeap> {
+    if (simplify(session, done.assumptions()) != Answer::sat) return std::nullopt;
+    return InputReader(session).read();
+  };
+  const Answer answer = completion.run(most);
+  if (answer == Answer::sat) return input_of(completion);
+  if (answer == Answer::unsat || most || session.rechecks.all().empty() ||
+      !syntax::keeps_invariants(session.logic.program))
     return std::nullopt;
-  return InputReader(session).read();
+  // The calls on the changed heap have been unfolded without an end, as on a ring. The replay of the input decides.
+  Completion rest(session, Completion::Depth::of_input);
+  return rest.run() == Answer::sat ? input_of(rest) : std::nullopt;
 }
 
 Answer takes_input(Session& session, const InputHeap& input,

@@ -62,6 +62,7 @@ struct Settings {
   std::function<void(const report::CheckFindings&)> on_interim{};
   bool has_built_inputs = false;
   bool counts_only_bugs = false;  // as the default of --inputs built
+  bool excuses_refusals = false;  // as the default of --keeps
 };
 
 /// Sets all that --inputs built implies.

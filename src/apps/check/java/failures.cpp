@@ -6,13 +6,14 @@
 
 #include <heapsum/explore/concrete.hpp>
 #include <heapsum/jvm/thrown.hpp>
+#include <heapsum/syntax/keeping.hpp>
 
 namespace heapsum::check {
 
 bool is_left_out(const programs::Target& target, const semantics::Outcome& outcome,
                  const std::set<semantics::OutcomeKind>& ignored) {
   using enum semantics::OutcomeKind;
-  if (!ignored.contains(outcome.kind)) return false;
+  if (!ignored.contains(outcome.kind) || syntax::is_kept(target.program, outcome.where)) return false;
   if (outcome.kind != exception || !target.java) return true;
   const syntax::Program& program = target.program;
   const auto class_of = [&](semantics::OutcomeKind kind) {

@@ -8,6 +8,7 @@
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/verdict/findings.hpp>
 
+#include "keeping/verdicts.hpp"
 #include "passes.hpp"
 
 namespace heapsum::check {
@@ -110,8 +111,9 @@ void add_reached(const Supply& supply, const Settings& settings,
 }
 
 void mark_excused(const Settings& settings, const std::vector<Defect*>& defects) {
+  if (settings.failing && settings.scans != nullptr) settings.scans->mark_known(defects);
+  if (settings.excuses_refusals) return excuse_refusals(defects);
   if (!settings.failing || (settings.scans == nullptr && !settings.has_built_inputs)) return;
-  if (settings.scans != nullptr) settings.scans->mark_known(defects);
   for (Defect* d : defects)
     d->is_warning =
         d->is_known || !settings.failing->contains(d->label.value_or(Label::unreached_state));

@@ -55,6 +55,11 @@ std::set<std::string> relevant_names(const syntax::Program& program, const std::
       add_summands(program, assign->value, summands[assign->variable]);
     if (const auto* write = std::get_if<syntax::WriteField>(&program[at].node))
       add_summands(program, write->value, summands["." + write->field]);
+    // A parameter of a recursion may only count, too.
+    if (const auto* call = std::get_if<syntax::Invoke>(&program[at].node);
+        call != nullptr && code.contains(program[call->target].body) && !program[call->target].overridden)
+      for (std::size_t i = 0; i < call->arguments.size(); ++i)
+        add_summands(program, call->arguments[i], summands[program[call->target].parameters[i].name]);
   }
   std::set<ExprId> used = code;
   for (const auto& [name, reads] : summands)
@@ -69,47 +74,14 @@ std::set<std::string> relevant_names(const syntax::Program& program, const std::
   return names;
 }
 
-class LoopWatch {
- public:
-  LoopWatch(const syntax::Program& program, std::uint64_t begin)
-      : program_(program), begin_(begin) {}
-
-  void see(const Config& c) {
-    const auto* eval = std::get_if<semantics::Eval>(&c.control);
-    if (eval == nullptr || c.steps < begin_ || is_over_) return;
-    if (c.steps < begin_ + kStepsOfPhase) return collect(c, eval->expr);
-    is_over_ = !jump_ || !code_.contains(eval->expr);
-    if (!is_over_ && eval->expr == *jump_ && c.kont.depth() == depth_) compare(c);
-  }
-
-  std::vector<explore::Active> take() { return std::move(found_); }
-
- private:
   /// A cell of the state: its kind, and a number. Objects are numbered in the order in which they are reached.
   using Cell = std::variant<std::monostate, guard::Formula, guard::NumberTerm, std::size_t>;
 
-  /// The outermost loop that still iterates is the one that does not end.
-  void collect(const Config& c, ExprId at) {
-    code_.insert(at);
-    const auto* jump = std::get_if<syntax::Goto>(&program_[at].node);
-    if (jump == nullptr || !jump->back || (jump_ && c.kont.depth() >= depth_)) return;
-    jump_ = at;
-    depth_ = c.kont.depth();
-  }
-
-  void compare(const Config& c) {
-    if (relevant_.empty()) relevant_ = relevant_names(program_, code_);
-    const auto& jump = std::get<syntax::Goto>(program_[*jump_].node);
-    const ExprId head =
-        std::get<syntax::Blocks>(program_[jump.blocks].node).blocks[jump.target].body;
-    std::vector<explore::Active> stack = blame::active_methods(program_, c, head);
-    std::vector<Cell> state = state_of(c, program_[stack[0].in]);
-    const bool repeats = state == saved_;
-    is_over_ = repeats || state.size() > kMostValues;
-    if (repeats) found_ = std::move(stack);
-    // Brent's algorithm: the saved state moves on at each power of two.
-    if (std::has_single_bit(++iterations_)) saved_ = std::move(state);
-  }
+/// Reads that part of a state which can influence some code.
+class RelevantState {
+ public:
+  RelevantState(const syntax::Program& program, const std::set<ExprId>& code)
+      : program_(program), relevant_(relevant_names(program, code)) {}
 
   [[nodiscard]] std::vector<Cell> state_of(const Config& c, const syntax::Method& in) const {
     std::vector<Cell> cells(1);
@@ -129,6 +101,7 @@ class LoopWatch {
     return cells;
   }
 
+ private:
   /// A static field is named "C.f".
   [[nodiscard]] bool is_relevant(syntax::ClassId of, std::size_t slot) const {
     if (syntax::is_array(program_, of)) return true;
@@ -148,9 +121,52 @@ class LoopWatch {
   }
 
   const syntax::Program& program_;
+  std::set<std::string> relevant_;
+};
+
+class LoopWatch {
+ public:
+  LoopWatch(const syntax::Program& program, std::uint64_t begin)
+      : program_(program), begin_(begin) {}
+
+  void see(const Config& c) {
+    const auto* eval = std::get_if<semantics::Eval>(&c.control);
+    if (eval == nullptr || c.steps < begin_ || is_over_) return;
+    if (c.steps < begin_ + kStepsOfPhase) return collect(c, eval->expr);
+    is_over_ = !jump_ || !code_.contains(eval->expr);
+    if (!is_over_ && eval->expr == *jump_ && c.kont.depth() == depth_) compare(c);
+  }
+
+  std::vector<explore::Active> take() { return std::move(found_); }
+
+ private:
+  /// The outermost loop that still iterates is the one that does not end.
+  void collect(const Config& c, ExprId at) {
+    code_.insert(at);
+    const auto* jump = std::get_if<syntax::Goto>(&program_[at].node);
+    if (jump == nullptr || !jump->back || (jump_ && c.kont.depth() >= depth_)) return;
+    jump_ = at;
+    depth_ = c.kont.depth();
+  }
+
+  void compare(const Config& c) {
+    if (!relevant_) relevant_.emplace(program_, code_);
+    const auto& jump = std::get<syntax::Goto>(program_[*jump_].node);
+    const ExprId head =
+        std::get<syntax::Blocks>(program_[jump.blocks].node).blocks[jump.target].body;
+    std::vector<explore::Active> stack = blame::active_methods(program_, c, head);
+    std::vector<Cell> state = relevant_->state_of(c, program_[stack[0].in]);
+    const bool repeats = state == saved_;
+    is_over_ = repeats || state.size() > kMostValues;
+    if (repeats) found_ = std::move(stack);
+    // Brent's algorithm: the saved state moves on at each power of two.
+    if (std::has_single_bit(++iterations_)) saved_ = std::move(state);
+  }
+
+  const syntax::Program& program_;
   const std::uint64_t begin_;
   std::set<ExprId> code_{};
-  std::set<std::string> relevant_{};
+  std::optional<RelevantState> relevant_{};
   std::optional<ExprId> jump_{};
   std::size_t depth_ = 0, iterations_ = 0;
   std::vector<Cell> saved_{};
@@ -171,7 +187,55 @@ std::vector<explore::Active> endless_loop(const syntax::Program& program,
   return watch.take();
 }
 
+/// Returns the expressions at which the code begins a call or an iteration.
+std::set<ExprId> heads_in(const syntax::Program& program, const std::set<ExprId>& code) {
+  std::set<ExprId> heads;
+  for (const syntax::Method& m : program.methods)
+    if (code.contains(m.body) && !m.is_library) heads.insert(m.body);
+  for (const ExprId at : code)
+    if (const auto* jump = std::get_if<syntax::Goto>(&program[at].node); jump != nullptr && jump->back)
+      heads.insert(std::get<syntax::Blocks>(program[jump->blocks].node).blocks[jump->target].body);
+  for (const syntax::Expr& e : program.exprs)
+    if (const auto* loop = std::get_if<syntax::While>(&e.node)) heads.insert(loop->condition);
+  return heads;
+}
+
 }  // namespace
+
+/// The steps between two such states use no older frame, and no value in which the states differ. So they repeat for ever.
+std::optional<ExprId> repeated_state(const syntax::Program& program, const semantics::InputHeap& input,
+                                     std::uint64_t after) {
+  const auto watch = [&](const std::function<void(const Config&)>& see) {
+    const auto in_window = [&](const guard::Terms&, const Config& c) {
+      if (c.steps >= after + kStepsOfPhase && c.steps < after + 3 * kStepsOfPhase) see(c);
+    };
+    explore::follow_concretely(program, input, after + 3 * kStepsOfPhase, in_window, [](const guard::Terms&, const Config&) {});
+  };
+  std::set<ExprId> code;
+  watch([&](const Config& c) {
+    if (const auto* eval = std::get_if<semantics::Eval>(&c.control)) code.insert(eval->expr);
+  });
+  const std::set<ExprId> heads = heads_in(program, code);
+  const RelevantState relevant(program, code);
+  struct Visit {
+    std::size_t depth;
+    std::pair<ExprId, std::vector<Cell>> state;
+  };
+  std::vector<Visit> visits;
+  std::optional<ExprId> found;
+  watch([&](const Config& c) {
+    while (!visits.empty() && visits.back().depth > c.kont.depth()) visits.pop_back();
+    const auto* eval = std::get_if<semantics::Eval>(&c.control);
+    if (found || eval == nullptr || !heads.contains(eval->expr)) return;
+    const auto* call = std::get_if<semantics::PopTo>(c.kont.newest_where(
+        [](const semantics::Frame& k) { return std::holds_alternative<semantics::PopTo>(k); }));
+    Visit now{c.kont.depth(), {eval->expr, relevant.state_of(c, program[call != nullptr ? call->callee : program.entry])}};
+    if (now.state.second.size() > kMostValues) return;
+    if (std::ranges::count(visits, now.state, &Visit::state) > 0) found = eval->expr;
+    visits.push_back(std::move(now));
+  });
+  return found;
+}
 
 EndlessRun endless_run(const syntax::Program& program, const semantics::InputHeap& input,
                        std::uint64_t after) {

@@ -35,6 +35,17 @@ function symbolicInput(defect) {
   ];
 }
 
+/** The test of a kept invariant that fails, and the structure in which its node is marked. */
+function brokenInvariant(broken) {
+  return make("section", {}, make("h3", {}, "What broke"),
+    make("p", {}, placeButton(broken.test), " ", broken.failure),
+    broken.writes.length ? [make("p", { class: "soft" }, broken.are_writes_of_node ? `${broken.node} was written at` : "The method wrote"),
+      make("ul", {}, broken.writes.map((write) => make("li", {}, placeButton(write), " ", make("code", {}, write.text))))] : null,
+    broken.before.length ? [make("p", { class: "soft" }, "Before"), codeBox(broken.before.join("\n"), "the structure before")] : null,
+    make("p", { class: "soft" }, "After"), codeBox(broken.after.join("\n"), "the structure after"),
+    broken.heap.objects.length ? drawnHeap(broken.heap, "After the method") : null);
+}
+
 function defectCard(defect, at) {
   const confirmed = !defect.because;
   return make("article", { class: "card", "aria-labelledby": `defect-${at}` },
@@ -42,6 +53,7 @@ function defectCard(defect, at) {
     defect.because ? make("p", { class: "note" }, `This defect was not reproduced: ${defect.because}`) : null,
     defect.thrown_at ? make("p", { class: "soft" }, `It is thrown at ${placeText(defect.thrown_at)}.`) : null,
     defect.label ? make("p", { class: "label" }, make("strong", {}, defect.label), defect.label_reason ? `: ${defect.label_reason}` : null) : null,
+    defect.broken ? brokenInvariant(defect.broken) : null,
     defect.made_by
       ? [make("section", {}, make("h3", {}, "Calls that reach it"), codeBox(defect.made_by.map((call) => `${call};`).join("\n"), "the calls")),
         make("details", {}, make("summary", {}, "A symbolic input that fails there too"), symbolicInput(defect))]

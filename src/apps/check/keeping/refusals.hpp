@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Decides whether a deliberate throw on a valid input is the method's way to refuse a call.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <heapsum/semantics/input_heap.hpp>
+
+namespace heapsum::check {
+
+/// Returns the inputs of all paths that end at the throw; nothing if one of them is not known.
+using AllInputs = std::function<std::optional<std::vector<semantics::InputHeap>>()>;
+
+/// `input` makes the entry throw. Returns the reason why that is a refusal, or an empty string.
+std::string refusal_in(const syntax::Program& program, const semantics::InputHeap& input,
+                       std::uint64_t most_steps, const AllInputs& all);
+
+/// Counts the objects of linked classes.
+std::size_t nodes_in(const syntax::Program& program, const semantics::InputHeap& input);
+
+/// The assumed invariants return true on the input.
+bool is_valid_input(const syntax::Program& program, const semantics::InputHeap& input);
+
+}  // namespace heapsum::check
