@@ -115,7 +115,9 @@ std::optional<Raised> first_raised(const syntax::Program& program,
     const auto* thrown = std::get_if<semantics::Thrown>(&c.control);
     if (std::exchange(was_thrown, thrown != nullptr) || thrown == nullptr) return;
     const semantics::Location object = object_of(c, *thrown);
-    if (!by_object.contains(object) || !throws_variable(program, thrown->at))
+    // After a `finally`, the same throw goes on.
+    const bool goes_on = last && last->stack.front().at == thrown->at && by_object.contains(object);
+    if (!by_object.contains(object) || !(goes_on || throws_variable(program, thrown->at)))
       by_object.insert_or_assign(object,
                                  Raised{thrown->kind, active_methods(program, c, thrown->at)});
     last = by_object.at(object);

@@ -36,7 +36,8 @@ std::string driver_class(const DriverWish& wish) {
   if (wish.is_test) all += fmt::format(" test {}", wish.has_null);
   if (wish.has_long_arrays) all += " long";
   if (wish.is_careful) all += " careful";
-  for (const java::KeptInvariant& kept : wish.kept) all += fmt::format(" keeps {}.{}", kept.owner, kept.name);
+  for (const java::KeptInvariant& kept : wish.kept)
+    all += fmt::format(" keeps {}.{}", kept.owner, kept.name);
   if (wish.law) all += fmt::format(" {} {}", name_of(*wish.law), wish.constant);
   for (const std::string& name : wish.excluded) all += " -" + name;
   for (const auto& [slot, draw] : wish.given) {

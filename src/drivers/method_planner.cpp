@@ -61,7 +61,8 @@ Result<Script, std::string> MethodPlanner::script() && {
   if (wish_.calls > 0 && !has_steps_ && (!is_sampled() || wish_.is_repeated))
     return Failure{std::string("no call changes its input")};
   if (receiver) require_element(on, *entry_.method);
-  if (!add_invariants(on, Role::setup)) return Failure{std::string("no calls lead to its outer object")};
+  if (!add_invariants(on, Role::setup))
+    return Failure{std::string("no calls lead to its outer object")};
   builder_.end_setup();
   add_last_call(*last, on);
   add_invariants(on, Role::observer);

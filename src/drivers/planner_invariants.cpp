@@ -16,19 +16,24 @@ const classfile::Method& invariant_of(callers::Api& api, const java::KeptInvaria
 }
 
 /// An inner object leads to its outer one by a field that javac has added.
-std::optional<Expression> MethodPlanner::call_of_invariant(const java::KeptInvariant& kept, const Object& on) {
+std::optional<Expression> MethodPlanner::call_of_invariant(const java::KeptInvariant& kept,
+                                                           const Object& on) {
   Expression object = on.value;
   for (std::string of = wish_.owner; !api_.hierarchy().is_below(of, kept.owner);) {
     const classfile::ClassFile* c = api_.find(of);
     if (c == nullptr) return std::nullopt;
-    const auto outer = std::ranges::find_if(c->fields, [](const classfile::Field& f) { return f.name.starts_with("this$"); });
+    const auto outer = std::ranges::find_if(
+        c->fields, [](const classfile::Field& f) { return f.name.starts_with("this$"); });
     if (outer == c->fields.end()) return std::nullopt;
     const std::string next(outer->type.class_name);
     object.descriptor = "L" + next + ";";
-    object.code.push_back({Operation::Kind::field, classfile::Opcode::getfield, {of, std::string(outer->name), object.descriptor}});
+    object.code.push_back({Operation::Kind::field,
+                           classfile::Opcode::getfield,
+                           {of, std::string(outer->name), object.descriptor}});
     of = next;
   }
-  return invocation({kept.owner, kept.name, std::string(invariant_of(api_, kept).descriptor)}, object, {});
+  return invocation({kept.owner, kept.name, std::string(invariant_of(api_, kept).descriptor)},
+                    object, {});
 }
 
 bool MethodPlanner::add_invariants(const Object& on, Role role) {
@@ -36,11 +41,11 @@ bool MethodPlanner::add_invariants(const Object& on, Role role) {
     const std::optional<Expression> call = call_of_invariant(kept, on);
     if (!call) return false;
     if (call->descriptor != "Z")
-      builder_.add(Statement::Kind::action, *call, 0, role);
+      builder_.add(Statement::Kind::action, *call);
     else if (role == Role::setup)
       builder_.add(Statement::Kind::condition, *call);
     else
-      builder_.add(Statement::Kind::action, asserted(*call), 0, role);
+      builder_.add(Statement::Kind::action, asserted(*call));
   }
   return true;
 }

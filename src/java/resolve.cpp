@@ -5,8 +5,8 @@
 #include <heapsum/lower/lower.hpp>
 #include <heapsum/lower/origin.hpp>
 
-#include "hash_codes.hpp"
 #include <heapsum/syntax/keeping.hpp>
+#include "hash_codes.hpp"
 
 namespace heapsum::java {
 
@@ -162,7 +162,7 @@ KeptInvariant kept_by(const JavaView& view, syntax::ExprId assertion) {
     if (const auto* narrowed = std::get_if<syntax::Cast>(&program[operand].node))
       operand = narrowed->object;
     const auto* variable = std::get_if<syntax::Variable>(&program[operand].node);
-    kept.operands.push_back(variable == nullptr ? KeptInvariant::kOuter
+    kept.operands.push_back(variable == nullptr                        ? KeptInvariant::kOuter
                             : variable->name == syntax::kResultOfEntry ? KeptInvariant::kResult
                                                                        : variable->slot.index());
   }

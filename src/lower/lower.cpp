@@ -277,7 +277,8 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   world.entry.start_with_new(program);
   if (start.input_use == InputUse::counted)
     names.facts_of_whole_input = assume_facts_of_whole_input(program, world.kept.readers());
-  if (const auto wrong = syntax::assume_all(program, assumed, start.unfit, with_outer_fields(start.keeps, names)))
+  if (const auto wrong =
+          syntax::assume_all(program, assumed, start.unfit, with_outer_fields(start.keeps, names)))
     return Failure{refused(*wrong)};
   world.entry.start_fresh(program);
   program.entry_called = parts(start.entry).method;

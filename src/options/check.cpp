@@ -96,6 +96,15 @@ void settle_keeping(const CLI::App& check, Check& into) {
   const CLI::Option* fail_on = check.get_option_no_throw("--fail-on");
   into.how.excuses_refusals = fail_on == nullptr || fail_on->count() == 0;
   into.what.keeps->may_excuse_errors = into.how.failing || !into.how.ignored.empty();
+  const auto is_given = [&](const char* name) { return check.count(name) > 0; };
+  if (std::ranges::any_of(std::array{"--invariant", "--k", "--unwind"}, is_given)) return;
+  into.how.raises_for_keeps = into.how.is_raising_brief;
+  // The other options would not go with unfolding.
+  task::Settings& how = into.how.how;
+  how.is_strategy_free = how.merge == explore::Merge::none && how.limits.scope.empty() &&
+                         into.what.regions.empty() && how.limits.symbolic_null &&
+                         how.limits.symbolic_alias;
+  if (how.is_strategy_free) how.invariant = task::Invariant::unfold;
 }
 
 void settle_built_inputs(const CLI::App& check, Check& into) {

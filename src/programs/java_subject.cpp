@@ -22,6 +22,7 @@
 #include "contracts/contracts.hpp"
 #include "contracts/obligations.hpp"
 #include "contracts/specifications.hpp"
+#include "invariant_methods.hpp"
 #include "subject.hpp"
 
 namespace heapsum::programs {
@@ -349,6 +350,10 @@ bool JavaSubject::asks_unknowns() {
 
 bool JavaSubject::is_symbolic_main() { return has_main(classes_, name_) && asks_unknowns(); }
 
+bool JavaSubject::is_of_invariant(const classfile::ClassFile& c, const classfile::Method& m) const {
+  return invariant_methods(c, wanted_).contains(fmt::format("{}{}", m.name, m.descriptor));
+}
+
 std::vector<JavaSubject::Method> JavaSubject::methods() {
   std::vector<Method> all;
   if (is_symbolic_main()) return {{std::string(kMain), false}};
@@ -365,6 +370,7 @@ std::vector<JavaSubject::Method> JavaSubject::methods() {
          must_establish(*found.value(), m, wanted_, beside_, classes_));
     if (role == EntryRole::none || (role != EntryRole::obliged && !is_callable)) continue;
     Method one{fmt::format("{}{}", m.name, m.descriptor), !m.flags.is_static()};
+    if (is_of_invariant(*found.value(), m)) continue;
     if (role == EntryRole::undeclared) one.missing_in = file->source.name();
     all.push_back(std::move(one));
   }

@@ -11,6 +11,7 @@
 #include <heapsum/syntax/racket.hpp>
 #include <heapsum/syntax/slices.hpp>
 
+#include "invariant_methods.hpp"
 #include "read.hpp"
 
 namespace heapsum::programs {
@@ -65,8 +66,10 @@ std::shared_ptr<SlicedTargets> slices_of(const syntax::Program& all, const synta
 Result<TargetList, std::string> methods_of(const syntax::Program& all, const syntax::Class& of,
                                            const Wanted& wanted) {
   TargetList list{.file = wanted.program};
+  const std::set<std::string> of_invariants = invariant_methods(all, of, wanted);
   for (const syntax::MethodId m : of.methods) {
-    if (all[m].kind == syntax::Method::Kind::abstract) continue;
+    if (all[m].kind == syntax::Method::Kind::abstract || of_invariants.contains(all[m].name))
+      continue;
     if (of.kind != syntax::Class::Kind::concrete && all[m].kind != syntax::Method::Kind::of_class)
       list.left_out.push_back({fmt::format("{}.{}", of.name, all[m].name),
                                fmt::format("there is no object of {} to call it on", of.name)});

@@ -150,7 +150,8 @@ Result<Target, std::string> javalite_target(const Wanted& wanted, const Source& 
   if (std::string wrong = set_regions(target, wanted.regions); !wrong.empty())
     return Failure{std::move(wrong)};
   if (target.program.by_contract.empty()) return target;
-  auto code = syntax::load(source, entry, wanted.assumed, unfit, syntax::ByContract{}, wanted.keeps);
+  auto code =
+      syntax::load(source, entry, wanted.assumed, unfit, syntax::ByContract{}, wanted.keeps);
   if (!code) return Failure{rendered(code.error(), source)};
   target.code = std::make_shared<const syntax::Program>(std::move(code).value());
   return target;

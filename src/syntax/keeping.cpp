@@ -143,9 +143,10 @@ std::vector<bool> keep_all(Program& program, const std::vector<std::string>& inv
 
 const Invoke& invariant_call(const Program& program, ExprId check) {
   const auto* assumption = std::get_if<Assume>(&program[check].node);
-  ExprId condition =
-      assumption != nullptr ? assumption->condition : std::get<Assert>(program[check].node).condition;
-  while (const auto* guarded = std::get_if<Or>(&program[condition].node)) condition = guarded->right;
+  ExprId condition = assumption != nullptr ? assumption->condition
+                                           : std::get<Assert>(program[check].node).condition;
+  while (const auto* guarded = std::get_if<Or>(&program[condition].node))
+    condition = guarded->right;
   return std::get<Invoke>(program[condition].node);
 }
 
@@ -159,7 +160,8 @@ std::vector<MethodId> invariant_methods(const Program& program) {
 }
 
 ExprId kept_call(const Program& program) {
-  if (const auto attempt = program.keeping.attempt) return std::get<Try>(program[*attempt].node).body;
+  if (const auto attempt = program.keeping.attempt)
+    return std::get<Try>(program[*attempt].node).body;
   // The wrapper is built after its assertions.
   for (std::size_t e = program.keeping.assertions.back().index(); e < program.exprs.size(); ++e)
     if (const auto* let = std::get_if<Let>(&program.exprs[e].node);

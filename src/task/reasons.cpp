@@ -109,12 +109,14 @@ std::string cut_text(const Task& task, const report::FrontEnd& source, const exp
                        counted(paths, "path"), report::shown(at), shortened(at.text));
   if (cut.bound == semantics::Bound::assumed_iterations)
     return bounds.k == semantics::kUnbounded
-               ? fmt::format("the invariant was followed for only {} iterations or nested calls at "
-                             "{} {}; give --k a number",
-                             bounds.unwind, report::shown(at), shortened(at.text))
-               : fmt::format("the invariant was followed for only two iterations for each object, "
-                             "on {} at {} {}",
-                             counted(paths, "path"), report::shown(at), shortened(at.text));
+               ? fmt::format(
+                     "the invariant was followed for only {} iterations or nested calls at "
+                     "{} {}; give --k a number",
+                     bounds.unwind, report::shown(at), shortened(at.text))
+               : fmt::format(
+                     "the invariant was followed for only two iterations for each object, "
+                     "on {} at {} {}",
+                     counted(paths, "path"), report::shown(at), shortened(at.text));
   if (cut.bound == semantics::Bound::asserted_work)
     return fmt::format("the asserted invariant did not return within its limit, on {} at {} {}",
                        counted(paths, "path"), report::shown(at), shortened(at.text));
@@ -172,7 +174,9 @@ std::vector<report::Gap> gaps_of_search(const Task& task, const explore::Result&
     add(arrays, longest(task.bounds) + " left longer arrays of the input out");
   for (const auto& [cut, paths] : result.cuts)
     // Within k, an invariant that needs so many iterations walks a ring, unless `check` finds a valid input among these.
-    add(cut.bound == semantics::Bound::assumed_iterations && task.bounds.k != semantics::kUnbounded ? heaps : gap_of(cut.bound),
+    add(cut.bound == semantics::Bound::assumed_iterations && task.bounds.k != semantics::kUnbounded
+            ? heaps
+            : gap_of(cut.bound),
         cut_text(task, *source, cut, paths));
   if (result.unsure > 0)
     add(undecided, fmt::format("{} on a query that the solver could not decide",

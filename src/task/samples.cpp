@@ -46,8 +46,8 @@ class Sampler {
         wish_(wish),
         desk_(task_),
         invariants_(task.unfolded || task.bounds.counts_levels
- ? std::optional(syntax::assumptions_alone(task.program()))
- : std::nullopt),
+                        ? std::optional(syntax::assumptions_alone(task.program()))
+                        : std::nullopt),
         most_(wish.claim == Claim::open ? kSamplesOfOpen : kSamplesOfProof) {}
 
   std::vector<Sample> all() && {

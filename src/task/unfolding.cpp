@@ -57,21 +57,23 @@ Task with_unfolding(Task task) {
   // A pass of `check` may ask for other settings than the user's.
   if (!syntax::has_assumptions(task.program()) ||
       settings.mode.policy != semantics::PolicyName::summary ||
-      settings.merge != explore::Merge::none || settings.sets == Sets::listed) {
+      (settings.merge != explore::Merge::none && !settings.is_strategy_free) ||
+      settings.sets == Sets::listed) {
     settings.invariant = Invariant::run;
     return task;
   }
   auto plan = plan_for(task);
+  if (settings.is_strategy_free && (!plan || plan.value().recursions.empty())) {
+    settings.invariant = Invariant::run;
+    return task;
+  }
   if (plan) {
+    settings.merge = explore::Merge::none;
     Unfolded unfolded{syntax::without_assumptions(task.program()), std::move(plan).value()};
     for (const syntax::MethodId m : unfolded.plan.invariants)
       unfolded.body.methods[m.index()].is_folded = true;
     admit_objects_of_invariant(unfolded);
     task.unfolded = std::make_shared<const Unfolded>(std::move(unfolded));
-    return task;
-  }
-  if (settings.is_strategy_free) {
-    settings.invariant = Invariant::run;
     return task;
   }
   task.why_not_unfolded = plan.error();

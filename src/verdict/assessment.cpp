@@ -35,6 +35,9 @@ class Assessor {
 
   Assessment assess() && {
     apply_proofs_of_searched();
+    for (const Proved& proof : table_.proofs())
+      if (proof.by == Proved::By::trees && !found_.is_proved)
+        found_.induction->open_on_trees = proof.induction.open_on_trees;
     found_.coverage = coverage();
     judge_properties();
     for (const Proved& proof : table_.proofs())
@@ -75,7 +78,7 @@ class Assessor {
   void apply_proofs_of_searched() {
     for (const Proved& proof : table_.proofs()) {
       if (proof.by == Proved::By::models) continue;
-      if (!found_.induction)
+      if (!found_.induction || found_.induction->why_not.empty())
         found_.induction = report::Induction{.why_not = proof.induction.why_not};
       if (!proof.has_given_up) join(proof);
     }

@@ -77,6 +77,9 @@ class JavaSubject {
   /// constructors that do something with arguments. Where the code asks
   /// for unknown values, main alone.
   std::vector<Method> methods();
+  /// With --keeps, it is an invariant or a helper of one, and so no entry.
+  [[nodiscard]] bool is_of_invariant(const classfile::ClassFile& c,
+                                     const classfile::Method& m) const;
   /// A private method, or one of a private or anonymous class, that callers reach through a returned object.
   struct Hidden {
     std::string owner, entry;

@@ -54,8 +54,8 @@ struct Wanted {
   std::vector<std::string> more{};                // further files, folders, jars and packages
   std::vector<std::string> include{}, exclude{};  // patterns of packages, classes and methods
   std::optional<syntax::Keeps> keeps{};  // the invariants of `assumed` must hold afterwards too
-  std::string class_path_file{};  // has more of the class path
-  Budget budget{};                // stops javac and lowering; it has no deadline
+  std::string class_path_file{};         // has more of the class path
+  Budget budget{};                       // stops javac and lowering; it has no deadline
   lower::InputUse input_use = lower::InputUse::symbolic;
   bool has_lawful_elements = false;  // --elements lawful
   /// The classes that --scope or a heap file names, as they are written. They stay inputs beside lawful elements.

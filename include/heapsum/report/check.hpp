@@ -144,7 +144,8 @@ struct Induction {
   struct Recursion {
     std::string method;
     std::vector<std::string> invariants{};
-    std::string measure{};  // why calls do not nest deeply; empty: they may
+    std::string measure{};                  // why calls do not nest deeply; empty: they may
+    std::vector<std::string> afterwards{};  // on trees: what a call gives back
   };
   Shows shows = Shows::nothing;
   std::string why_not{};  // nothing: why

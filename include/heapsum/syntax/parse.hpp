@@ -47,7 +47,8 @@ struct ByContract {
 
 /// Asks for the invariants to be asserted after the entry too (keeping.hpp).
 struct Keeps {
-  std::map<std::string, std::string> outer_fields{};  // by inner class: the field of its outer object
+  std::map<std::string, std::string>
+      outer_fields{};              // by inner class: the field of its outer object
   bool may_excuse_errors = false;  // so they are asserted after a run-time error too
 };
 

@@ -100,7 +100,7 @@ struct Settings {
   std::uint32_t jobs = 1;  // threads
   /// Allows Bounds::shares_from. Commands that count inputs or turn names into code need one field for each choice.
   bool shares_choices = false;
-  Sets sets = Sets::deferred;  // unless the program or the strategy needs listed sets
+  Sets sets = Sets::deferred;     // unless the program or the strategy needs listed sets
   bool is_strategy_free = false;  // nobody asked for `unfold`, so `run` takes its place in silence
 };
 

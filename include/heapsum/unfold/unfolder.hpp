@@ -16,6 +16,7 @@
 #include <vector>
 
 #include <heapsum/semantics/config.hpp>
+#include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/unfold/limits.hpp>
 #include <heapsum/unfold/plan.hpp>
 

@@ -71,8 +71,8 @@ Bound bound_beyond_unwind(const Step& s, const Config& c, Bound of_method, std::
 
 void fail(const Step& s, Config& c, const Outcome& outcome) {
   // Any other assumption states a fact about the input, which holds inside an invariant too.
-  const bool is_failure = is_error(outcome.kind) ||
-                          s.program.keeping.own_assumptions.contains(outcome.where);
+  const bool is_failure =
+      is_error(outcome.kind) || s.program.keeping.own_assumptions.contains(outcome.where);
   const auto run =
       is_failure && has_strict_invariants(s) ? invariant_run(s.program, c.kont) : std::nullopt;
   run ? end_invariant(c, *run) : c.ends(outcome);

@@ -43,7 +43,8 @@ bool is_in_source(const Step& s, ExprId at) {
 
 void raise(const Step& s, Config& c, OutcomeKind kind, ExprId at,
            std::initializer_list<Told> told) {
-  if (!s.program.throwable) return fail(s, c, {.kind = kind, .where = place_in_source(s, c.kont, at)});
+  if (!s.program.throwable)
+    return fail(s, c, {.kind = kind, .where = place_in_source(s, c.kont, at)});
   Reference object;
   if (told.size() > 0) object = telling(s, c, error_class(s.program, kind), told);
   c.control = Thrown{.kind = kind, .at = at, .object = std::move(object)};

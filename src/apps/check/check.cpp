@@ -191,6 +191,9 @@ void add_grounds(CheckFindings& f, const Supply& supply, const programs::TargetL
   for (const report::TrustedFact& fact : trusted)
     if (std::ranges::count(f.grounds.trusted, fact.name, &report::TrustedFact::name) == 0)
       f.grounds.trusted.insert(fact);
+  for (const report::MethodCheck& m : f.methods)
+    if (m.induction && f.grounds.is_java)
+      f.grounds.trusted.insert(m.induction->trusted.begin(), m.induction->trusted.end());
   if (built) built->add_grounds(f.grounds);
   if (targets.project && targets.project->has_all_entries() && f.gate() <= Verdict::within_bounds)
     f.grounds.unchecked.merge(wrapped_references(*targets.project));

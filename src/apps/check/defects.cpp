@@ -63,7 +63,8 @@ bool clears_reference(const java::GivenResults& given) {
 
 /// An Error, such as AssertionError, never refuses a call.
 bool is_error_class(const syntax::Program& program, syntax::ClassId thrown) {
-  return std::ranges::any_of(program[thrown].is_a, [&](syntax::ClassId of) { return program[of].name == "Error"; });
+  return std::ranges::any_of(program[thrown].is_a,
+                             [&](syntax::ClassId of) { return program[of].name == "Error"; });
 }
 
 class Confirmer {
@@ -155,7 +156,8 @@ class Confirmer {
     }
     explain(d, *input, path);
     replay(d, site, *input, path.steps + kMoreSteps);
-    if (syntax::keeps_invariants(program_) && d.unconfirmed.empty()) add_kept_facts(d, site, *input, path);
+    if (syntax::keeps_invariants(program_) && d.unconfirmed.empty())
+      add_kept_facts(d, site, *input, path);
     if (const std::string& dropped = task_.target.contracts.dropped_assumption;
         d.unconfirmed.empty() && !dropped.empty())
       d.unconfirmed = fmt::format(
@@ -177,12 +179,12 @@ class Confirmer {
     return d;
   }
 
-  void add_kept_facts(report::Defect& d, const Site& site, const semantics::InputHeap& input, const Config& path) {
+  void add_kept_facts(report::Defect& d, const Site& site, const semantics::InputHeap& input,
+                      const Config& path) {
     d.kept.needs_inner_fields = needs_inner_fields(program_, input, path.steps + kMoreSteps);
     if (site.kind != OutcomeKind::exception || is_error_class(program_, path.outcome().of)) return;
-    d.kept.refusal = refusal_in(program_, input, path.steps + kMoreSteps, [&] {
-      return explored_.kept.inputs_of_throw(desk_, site.where);
-    });
+    d.kept.refusal = refusal_in(program_, input, path.steps + kMoreSteps,
+                                [&] { return explored_.kept.inputs_of_throw(desk_, site.where); });
   }
 
   /// The assertion has failed after an exception, which is a defect too. A run without the assertion has it.
@@ -191,7 +193,8 @@ class Confirmer {
     if (!input) return;
     programs::Target plain = task_.target;
     plain.program = syntax::without_keeping(std::move(plain.program));
-    const task::Task run{plain, {.mode = {semantics::PolicyName::concrete, "concrete"}}, {}, task_.deadline, *input};
+    const task::Task run{
+        plain, {.mode = {semantics::PolicyName::concrete, "concrete"}}, {}, task_.deadline, *input};
     task::Reporter silent({}, 1);
     Java java = java_;
     java.on_confirmed = {};
@@ -199,7 +202,8 @@ class Confirmer {
     for (verdict::Confirmed failure : found.table.confirmed()) {
       const semantics::Thrown& thrown = *semantics::thrown_before_invariant(program_, path.kont);
       failure.defect.condition = {"the input is this counterexample"};
-      if (all_.failing.insert({thrown.kind, thrown.at}).second) all_.confirmed.push_back(std::move(failure));
+      if (all_.failing.insert({thrown.kind, thrown.at}).second)
+        all_.confirmed.push_back(std::move(failure));
     }
   }
 
@@ -245,7 +249,8 @@ class Confirmer {
     d.cause = {.thrown = "java/lang/AssertionError"};
     d.scenario.outcome = {java::Outcome::Kind::throws, "java.lang.AssertionError"};
     const auto& assertions = program_.keeping.assertions;
-    const auto own = d.scenario.kept.begin() + (std::ranges::find(assertions, path.outcome().where) - assertions.begin());
+    const auto own = d.scenario.kept.begin() +
+                     (std::ranges::find(assertions, path.outcome().where) - assertions.begin());
     std::iter_swap(d.scenario.kept.begin(), own);
   }
 
@@ -452,7 +457,8 @@ class Confirmer {
 
   jvm::Ending replay_in_java(report::Defect& d, const Site& site) {
     const std::string& thrown = d.scenario.outcome.exception;
-    const bool never_ends = d.kept.breakage && d.kept.breakage->how == report::Breakage::How::never_ends;
+    const bool never_ends =
+        d.kept.breakage && d.kept.breakage->how == report::Breakage::How::never_ends;
     const auto at_most = d.is_endless_loop() || never_ends ? kForEndlessLoop : java_.at_most;
     jvm::Ending end = java_.machine->run(d.scenario, *task_.target.java, at_most, java_.patience);
     d.refused = end.refused;
@@ -464,7 +470,9 @@ class Confirmer {
       d.why_no_jvm = (is_absent ? "no Java virtual machine: " : "no sandbox for a JVM: ") + end.why;
       if (!is_absent) d.why_no_jvm += " (--replay trusted runs it without one)";
       d.replayed_on += "; " + d.why_no_jvm;
-    } else if (d.is_endless_loop() ? has_hung_ : (never_ends && has_hung_) || jvm::shows(end, thrown, program_, site.where)) {
+    } else if (d.is_endless_loop()
+                   ? has_hung_
+                   : (never_ends && has_hung_) || jvm::shows(end, thrown, program_, site.where)) {
       d.is_on_jvm = true;
       d.replayed_on += " and a Java virtual machine";
     } else {

@@ -28,7 +28,7 @@ using report::Defect;
 using report::Label;
 using task::Clock;
 
-constexpr task::Work kAtMost = 5'000'000;           // for the calls that may lead into a method
+constexpr task::Work kAtMost = 5'000'000;  // for the calls that may lead into a method
 constexpr task::Work kAtMostUnasked = 1'000'000;
 constexpr std::size_t kCallsOfKeeps = 3;  // before one that breaks an invariant, without --calls
 constexpr std::chrono::seconds kForLateReplays{2};  // beyond --timeout
@@ -37,7 +37,9 @@ class Makers {
  public:
   Makers(const programs::Targets& targets, const Settings& settings, Clock::time_point begin,
          jvm::Machine* java)
-      : targets_(targets), settings_(settings), levels_(settings.calls.value_or(kCallsOfKeeps) + 1) {
+      : targets_(targets),
+        settings_(settings),
+        levels_(settings.calls.value_or(kCallsOfKeeps) + 1) {
     attempt_.deadline = task::deadline_of(settings.how.budget.timeout_seconds, begin);
     attempt_.java = java;
     attempt_.patience = settings.how.budget.until(attempt_.deadline).extended(kForLateReplays);
@@ -50,10 +52,14 @@ class Makers {
     std::vector<std::vector<Defect*>> wanted;
     std::vector<drivers::DriverWish> wishes;
     for (const programs::Target& t : targets_.methods) {
-      const auto add = [&](std::vector<Defect*> defects, const std::vector<java::KeptInvariant>& kept) {
+      const auto add = [&](std::vector<Defect*> defects,
+                           const std::vector<java::KeptInvariant>& kept) {
         wanted.push_back(std::move(defects));
         for (std::size_t n = 0; n < levels_; ++n)
-          wishes.push_back({.owner = t.java->entry_owner, .method = t.java->entry_method + t.java->entry_descriptor, .calls = n, .kept = kept});
+          wishes.push_back({.owner = t.java->entry_owner,
+                            .method = t.java->entry_method + t.java->entry_descriptor,
+                            .calls = n,
+                            .kept = kept});
       };
       std::vector<Defect*> others;
       for (Defect* d : defects_of(t, findings))
@@ -77,7 +83,8 @@ class Makers {
       // A JVM lets no driver call a private invariant.
       const auto& kept = wishes[i * levels_].kept;
       jvm::Machine* const java = attempt_.java;
-      if (!kept.empty() && drivers::invariant_of(api, kept.front()).flags.is_private()) attempt_.java = nullptr;
+      if (!kept.empty() && drivers::invariant_of(api, kept.front()).flags.is_private())
+        attempt_.java = nullptr;
       const std::string why = search(drivers, i * levels_, wanted[i]);
       attempt_.java = java;
       for (Defect* d : wanted[i]) conclude(*d, why);
@@ -86,14 +93,16 @@ class Makers {
 
  private:
   static bool is_about_receiver(const java::KeptInvariant& kept) {
-    return !kept.is_static && (kept.operands[0] == 0 || kept.operands[0] == java::KeptInvariant::kOuter);
+    return !kept.is_static &&
+           (kept.operands[0] == 0 || kept.operands[0] == java::KeptInvariant::kOuter);
   }
 
   /// The driver of a broken invariant fails in its own assertion, or inside the invariant.
   static bool is_reached_by(const Defect& d, const Defect& by_calls) {
     if (!d.kept.breakage) return verdict::is_same_failure(d, by_calls);
     return by_calls.cause && (by_calls.cause->stack.empty() ||
-                              lower::may_be_lowered_as(d.scenario.kept.front().name, by_calls.cause->stack.back().method));
+                              lower::may_be_lowered_as(d.scenario.kept.front().name,
+                                                       by_calls.cause->stack.back().method));
   }
 
   static std::vector<Defect*> defects_of(const programs::Target& t,
@@ -136,8 +145,7 @@ class Makers {
       is_whole &= !found.is_stopped;
       for (Defect* d : wanted) take_calls(*d, found.defects);
     }
-    return fmt::format("not reached by a constructor followed by up to {} calls{}",
-                       levels_ - 1,
+    return fmt::format("not reached by a constructor followed by up to {} calls{}", levels_ - 1,
                        is_whole ? "" : ", as far as the limits on work and time allowed");
   }
 
@@ -201,7 +209,8 @@ void tell_what_makes(const programs::Targets& targets, const Settings& settings,
                      const programs::Project* project) {
   if (!targets.java || targets.methods.empty() || findings.defects.empty()) return;
   label_all(targets, project, findings);
-  if (settings.calls || !targets.methods.front().program.keeping.invariants.empty()) Makers(targets, settings, begin, java).tell(findings);
+  if (settings.calls || !targets.methods.front().program.keeping.invariants.empty())
+    Makers(targets, settings, begin, java).tell(findings);
 }
 
 }  // namespace heapsum::check

@@ -23,6 +23,8 @@ inline constexpr task::Pass kBriefProver{"check:brief-prover"};
 inline constexpr task::Pass kFreeLengths{"check:free-lengths"};
 /// Proves the loops and recursions of the searched program by induction.
 inline constexpr task::Pass kInduction{"check:induction"};
+/// Proves a method that assumes the invariant of a tree, for trees of every size.
+inline constexpr task::Pass kTrees{"check:trees"};
 /// Tries the proof with abstract models again, with half of the method's work.
 inline constexpr task::Pass kFullProver{"check:full-prover"};
 

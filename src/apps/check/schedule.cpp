@@ -29,6 +29,7 @@ using Inherited = verdict::Table::Inherited;
 
 constexpr Work kBriefInAll = 5 * task::kBriefWork;  // of all methods
 constexpr Work kWorkAtOnce = task::kWorkOfSetup + 5'000, kAtOnceInAll = task::kBriefWork / 5;
+constexpr Work kTimesForKeeps = 10;
 constexpr int kPartForLowBounds = 10;  // of the time and the work of a method
 
 class Checker {
@@ -61,7 +62,7 @@ class Checker {
     scheduler_.in_shares(slow, turns(&Checker::try_in_share));
     if (is_java() && settings_.raised.arrays && !settings_.how.limits.max_string_length)
       cover_literals();
-    if (is_patient() || is_java()) raise_bounds(Until::defect);
+    if (is_patient() || is_java() || settings_.raises_for_keeps) raise_bounds(Until::defect);
     if (is_patient()) raise_bounds(Until::end);
     for (std::size_t at = 0; at < checked_.size(); ++at)
       if (auto& opinion = carried_[at].opinion; opinion && !checked_[at].has_defect())
@@ -256,13 +257,14 @@ class Checker {
       task::Rung given{turn.applied_to(settings_.how), turn.deadline};
       if (!is_patient() || until == Until::end)
         given.most = std::min(task::kBriefWork, kBriefInAll / open.size());
+      if (settings_.raises_for_keeps) *given.most *= kTimesForKeeps;
       CheckedMethod& m = checked_[turn.task];
       const Work before = m.work;
       CheckedMethod far = climbed(turn.task, std::move(given), until);
       // The counterexamples within lower bounds are the smaller ones, so the report keeps them and those bounds.
       if (until == Until::end)
         m.table.inherit(std::move(far.table), Inherited::all_defects);
-      else if (is_patient() || is_better(far, m))
+      else if (is_patient() || settings_.raises_for_keeps || is_better(far, m))
         m = std::move(far);
       release(turn.task);
       // Only the rung that is kept counts, so that work remains for looking beyond defects.

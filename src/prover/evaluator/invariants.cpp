@@ -13,7 +13,8 @@ namespace heapsum::prover {
 namespace {
 
 bool is_failure(const Evaluation::Reached& r) {
-  return r.obligation.kind != semantics::OutcomeKind::unsupported && r.obligation.what != kMayOverflow;
+  return r.obligation.kind != semantics::OutcomeKind::unsupported &&
+         r.obligation.what != kMayOverflow;
 }
 
 }  // namespace
@@ -21,7 +22,8 @@ bool is_failure(const Evaluation::Reached& r) {
 Term Evaluator::assumed_invariant(State& s, ExprId condition) {
   const auto before = std::ssize(result_.obligations);
   const Term holds = eval(s, condition).term;
-  const auto failures = std::remove_if(result_.obligations.begin() + before, result_.obligations.end(), is_failure);
+  const auto failures =
+      std::remove_if(result_.obligations.begin() + before, result_.obligations.end(), is_failure);
   result_.obligations.erase(failures, result_.obligations.end());
   return holds;
 }
@@ -33,13 +35,16 @@ Term Evaluator::asserted_invariant(State& s, ExprId assertion, ExprId condition)
   const std::size_t before = result_.obligations.size();
   const Term holds = eval(s, condition).term;
   for (Evaluation::Reached& r : std::span(result_.obligations).subspan(before))
-    if (is_failure(r)) r.obligation = {semantics::OutcomeKind::invariant, assertion, name_of_error(semantics::OutcomeKind::invariant)};
+    if (is_failure(r))
+      r.obligation = {semantics::OutcomeKind::invariant, assertion,
+                      name_of_error(semantics::OutcomeKind::invariant)};
   asserted_.reset();
   return holds;
 }
 
 void Evaluator::break_invariant(Term when, std::string what) {
-  result_.obligations.push_back({{semantics::OutcomeKind::invariant, *asserted_, std::move(what)}, when, *asserted_});
+  result_.obligations.push_back(
+      {{semantics::OutcomeKind::invariant, *asserted_, std::move(what)}, when, *asserted_});
 }
 
 /// The assertions run once for all exceptions together.

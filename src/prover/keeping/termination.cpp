@@ -50,12 +50,14 @@ class LoopSlice {
   bool repeats(ExprId e) {
     const auto [known, is_new] = repeats_.try_emplace(e);
     if (is_new)
-      known->second = std::ranges::any_of(syntax::reached_code(program_, e), [&](ExprId part) { return repeating_.contains(part); });
+      known->second = std::ranges::any_of(syntax::reached_code(program_, e),
+                                          [&](ExprId part) { return repeating_.contains(part); });
     return known->second;
   }
 
   [[nodiscard]] bool rejects(ExprId e) const {
-    return as<syntax::Throw>(e) != nullptr || (as<syntax::Boolean>(e) != nullptr && !as<syntax::Boolean>(e)->value);
+    return as<syntax::Throw>(e) != nullptr ||
+           (as<syntax::Boolean>(e) != nullptr && !as<syntax::Boolean>(e)->value);
   }
 
   void add_whole(ExprId e) {
@@ -73,7 +75,9 @@ class LoopSlice {
       for (const ExprId e : syntax::subexpressions(program_, program_[m].body)) {
         const auto* assign = as<syntax::Assign>(e);
         const auto* let = as<syntax::Let>(e);
-        if ((assign == nullptr && let == nullptr) || !variables_.contains(assign != nullptr ? assign->slot : let->slot) || !stores.insert(e).second)
+        if ((assign == nullptr && let == nullptr) ||
+            !variables_.contains(assign != nullptr ? assign->slot : let->slot) ||
+            !stores.insert(e).second)
           continue;
         add_whole(assign != nullptr ? assign->value : let->value);
         has_grown = true;
@@ -84,7 +88,8 @@ class LoopSlice {
   /// The value of the expression is not used but to reject the input.
   void add_test(ExprId e) {
     const auto assigns = [&](ExprId part) { return as<syntax::Assign>(part) != nullptr; };
-    if (repeats(e) || std::ranges::any_of(syntax::subexpressions(program_, e), assigns)) add_whole(e);
+    if (repeats(e) || std::ranges::any_of(syntax::subexpressions(program_, e), assigns))
+      add_whole(e);
   }
 
   void add_step(ExprId e) {
@@ -99,7 +104,8 @@ class LoopSlice {
       add_conjunct(both->left);
       add_conjunct(both->right);
     } else if (const auto* branch = as<syntax::If>(e)) {
-      rejects(branch->then_branch) || rejects(branch->else_branch) ? add_test(branch->condition) : add_whole(branch->condition);
+      rejects(branch->then_branch) || rejects(branch->else_branch) ? add_test(branch->condition)
+                                                                   : add_whole(branch->condition);
       add_conjunct(branch->then_branch);
       add_conjunct(branch->else_branch);
     } else if (const auto* either = as<syntax::Or>(e)) {
@@ -109,7 +115,8 @@ class LoopSlice {
       add_test(let->value);
       add_conjunct(let->body);
     } else if (const auto* steps = as<syntax::Begin>(e)) {
-      for (const ExprId step : steps->body) step == steps->body.back() ? add_conjunct(step) : add_step(step);
+      for (const ExprId step : steps->body)
+        step == steps->body.back() ? add_conjunct(step) : add_step(step);
     } else if (const auto* call = as<syntax::Invoke>(e)) {
       for (const ExprId operand : syntax::children(program_[e].node)) add_whole(operand);
       for (const MethodId m : syntax::targets_of(program_, *call)) add_decisive(m);
@@ -128,13 +135,17 @@ class LoopSlice {
   void add_blocks(ExprId owner, const std::vector<syntax::Block>& blocks) {
     const auto target_of = [&](ExprId e) {
       const auto* jump = as<syntax::Goto>(e);
-      return jump != nullptr && jump->blocks == owner ? std::optional(blocks[jump->target].body) : std::nullopt;
+      return jump != nullptr && jump->blocks == owner ? std::optional(blocks[jump->target].body)
+                                                      : std::nullopt;
     };
     std::set<ExprId> before_loop;
     for (bool has_grown = true; std::exchange(has_grown, false);)
       for (const syntax::Block& block : blocks) {
-        const auto leads_on = [&](ExprId e) { return target_of(e) && before_loop.contains(*target_of(e)); };
-        if (repeats(block.body) || std::ranges::any_of(syntax::subexpressions(program_, block.body), leads_on))
+        const auto leads_on = [&](ExprId e) {
+          return target_of(e) && before_loop.contains(*target_of(e));
+        };
+        if (repeats(block.body) ||
+            std::ranges::any_of(syntax::subexpressions(program_, block.body), leads_on))
           has_grown |= before_loop.insert(block.body).second;
       }
     for (const ExprId body : before_loop) {
@@ -142,7 +153,9 @@ class LoopSlice {
       for (const ExprId step : sequence != nullptr ? sequence->body : std::vector{body}) {
         const auto* branch = as<syntax::If>(step);
         if (branch != nullptr && target_of(branch->then_branch) && target_of(branch->else_branch))
-          rejects(*target_of(branch->then_branch)) || rejects(*target_of(branch->else_branch)) ? add_test(branch->condition) : add_whole(branch->condition);
+          rejects(*target_of(branch->then_branch)) || rejects(*target_of(branch->else_branch))
+              ? add_test(branch->condition)
+              : add_whole(branch->condition);
         else if (as<syntax::Assign>(step) != nullptr)
           add_step(step);
         else
@@ -172,17 +185,24 @@ bool must_return(const Program& program, ExprId assertion, bool has_measures) {
   LoopSlice slice(program, assertion, has_measures);
   if (!slice.has_repetition()) return true;
   if (is_of_result(program, assertion)) return false;
-  const syntax::FieldUse whole = lower::declared_field_use(program, syntax::reached_code(program, assertion));
+  const syntax::FieldUse whole =
+      lower::declared_field_use(program, syntax::reached_code(program, assertion));
   const auto is_read = [&](const std::string& field) { return whole.reads.contains(field); };
   // Values that the invariant stores in objects are not followed. Its first run may have changed them, too.
   const std::set<std::string> needed =
       std::ranges::any_of(whole.writes, is_read)
           ? whole.reads
-          : lower::declared_field_use(program, std::move(slice).of(syntax::invariant_call(program, assertion))).reads;
-  std::set<std::string> written = syntax::field_use(program, syntax::reached_code(program, syntax::kept_call(program))).writes;
+          : lower::declared_field_use(
+                program, std::move(slice).of(syntax::invariant_call(program, assertion)))
+                .reads;
+  std::set<std::string> written =
+      syntax::field_use(program, syntax::reached_code(program, syntax::kept_call(program))).writes;
   for (const MethodId m : syntax::reached_methods(program, assertion))
-    if (!program[m].is_library) written.merge(syntax::field_use(program, syntax::subexpressions(program, program[m].body)).writes);
-  return std::ranges::none_of(needed, [&](const std::string& field) { return written.contains(field); });
+    if (!program[m].is_library)
+      written.merge(
+          syntax::field_use(program, syntax::subexpressions(program, program[m].body)).writes);
+  return std::ranges::none_of(needed,
+                              [&](const std::string& field) { return written.contains(field); });
 }
 
 }  // namespace heapsum::prover

@@ -78,9 +78,9 @@ PlaceInSource place_of_kept(const FrontEnd& source, ExprId at) {
          : variable->name == "this"                 ? ""
                                                     : " of " + source.variable_name(variable->name);
   }
-  PlaceInSource place = located(
-      program, at,
-      {fmt::format("{}{} after {}", source.method_name(call.target), of, source.entry())});
+  PlaceInSource place =
+      located(program, at,
+              {fmt::format("{}{} after {}", source.method_name(call.target), of, source.entry())});
   // Baselines know the assertion by this text, and by its method.
   if (program.is_from_class_files()) place.compiled_text = "assert";
   return place;

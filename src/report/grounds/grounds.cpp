@@ -57,7 +57,10 @@ std::vector<std::string> refusal_lines(const Grounds& grounds) {
 void write_trusted(const CheckFindings& findings, std::ostream& out) {
   const Grounds& grounds = findings.grounds;
   if (!grounds.is_java || std::ranges::none_of(findings.methods, claims_safety)) return;
-  out << "\nTermination is not proved."
+  const auto ends = [](const MethodCheck& m) { return m.induction && m.induction->is_on_trees; };
+  out << (std::ranges::any_of(findings.methods, ends)
+              ? "\nTermination is proved only where a method says so."
+              : "\nTermination is not proved.")
       << (grounds.trusted.empty() ? "\n" : " The proofs trust these facts:\n");
   for (const TrustedFact& fact : grounds.trusted)
     write_item(fmt::format("{}: {}", fact.name, fact.sentence), out);

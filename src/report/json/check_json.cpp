@@ -17,9 +17,9 @@ std::string json_text(const PathGraph& graph) { return text_of(part(graph)); }
 namespace {
 
 json json_of(const Breakage& b) {
-  json result = {{"test", part(b.test)},   {"failure", failure_sentence(b)},
-                 {"node", b.node},         {"writes", json::array()},
-                 {"before", b.before},     {"after", b.after},
+  json result = {{"test", part(b.test)},    {"failure", failure_sentence(b)},
+                 {"node", b.node},          {"writes", json::array()},
+                 {"before", b.before},      {"after", b.after},
                  {"heap", part(b.picture)}, {"are_writes_of_node", b.are_writes_of_node}};
   for (const PlaceInSource& write : b.writes) result["writes"].push_back(part(write));
   if (!b.after_throw.empty()) result["after_throw"] = b.after_throw;
@@ -70,9 +70,15 @@ json json_of(const Induction& i) {
     loops.push_back(
         {{"where", part(loop.where)}, {"rounds", loop.rounds}, {"invariants", loop.invariants}});
   json result = {{"shows", word(i.shows)}, {"loops", std::move(loops)}};
-  for (const Induction::Recursion& r : i.recursions)
+  for (const Induction::Recursion& r : i.recursions) {
     result["recursions"].push_back(
         {{"method", r.method}, {"invariants", r.invariants}, {"measure", r.measure}});
+    if (i.is_on_trees) result["recursions"].back()["afterwards"] = r.afterwards;
+  }
+  if (i.is_on_trees) result["on_trees"] = {{"trusted", json::array()}};
+  for (const auto& [name, sentence] : i.trusted)
+    result["on_trees"]["trusted"].push_back({{"name", name}, {"sentence", sentence}});
+  if (!i.open_on_trees.empty()) result["open_on_trees"] = i.open_on_trees;
   if (!i.why_not.empty()) result["because"] = i.why_not;
   return result;
 }

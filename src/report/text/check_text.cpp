@@ -29,8 +29,8 @@
 #include "built_text.hpp"
 #include "describe/closed_condition.hpp"
 #include "folded_defects.hpp"
-#include "kept_text.hpp"
 #include "grounds/grounds.hpp"
+#include "kept_text.hpp"
 #include "similar_reasons.hpp"
 #include "text_layout.hpp"
 
@@ -126,14 +126,16 @@ class CheckText {
       writes.push_back(fmt::format("{}: {}", place(write), write.readable_text()));
     if (!b.are_writes_of_node) writes.insert(writes.begin(), without_write(b));
     lines("writes", writes);
-    lines("call", {d.entry + (b.arguments.empty() ? "" : " with " + b.arguments) +
+    lines("call", {d.call.substr(0, d.call.find(" with ")) +
+                   (b.arguments.empty() ? "" : " with " + b.arguments) +
                    (b.after_throw.empty() ? "" : ", which throws " + b.after_throw)});
     rows("  before", b.before);
     rows("  after", b.after);
   }
 
   void rows(const char* label, const std::vector<std::string>& all) {
-    for (const std::string& row : all) out_ << ink_.faint(padded(std::exchange(label, ""), 10)) << row << '\n';
+    for (const std::string& row : all)
+      out_ << ink_.faint(padded(std::exchange(label, ""), 10)) << row << '\n';
   }
 
   /// Each stays on one line, so that it can be copied.
@@ -416,7 +418,13 @@ class CheckText {
         item('-', m.uncovered);
       for (const std::string& reason : reasons) item('-', reason);
       if (m.states) states(*m.states, reasons);
-      if (m.induction) induction(*m.induction, m.verdict);
+      if (m.induction && !m.induction->open_on_trees.empty() && gate != Verdict::violation &&
+          gate != Verdict::safe && (m.options.keeps_invariants || style_.verbose))
+        item('-', "not proved for every size: " + m.induction->open_on_trees);
+      if (m.induction && m.induction->is_on_trees)
+        proof_on_trees(m, *m.induction);
+      else if (m.induction)
+        induction(*m.induction, m.verdict);
       if (m.proof && m.verdict == Verdict::inconclusive) not_proved(*m.proof);
       if (const std::string text = covered_inputs(m); !text.empty()) item('+', text);
       if (m.lists_unreached()) unreached(m.unreached);
@@ -487,6 +495,26 @@ class CheckText {
                  r.measure.empty() ? "no bound on the depth is known" : r.measure);
       invariants("", r.invariants);
     }
+  }
+  void proof_on_trees(const MethodCheck& m, const Induction& i) {
+    item('+', proved_on_trees(m, i));
+    if (!f_.grounds.is_java)
+      for (const auto& [name, sentence] : i.trusted)
+        item('+', fmt::format("trusted, as {}: {}", name, sentence));
+    if (!style_.verbose) return;
+    for (const Induction::Loop& loop : i.loops) {
+      fmt::print(out_, "    {}: {}\n", place(loop.where), loop.where.readable_text());
+      summary("each time", loop.invariants);
+    }
+    for (const Induction::Recursion& r : i.recursions) {
+      fmt::print(out_, "    {} calls itself; {}\n", r.method, r.measure);
+      summary("before", r.invariants);
+      summary("after", r.afterwards);
+    }
+  }
+  void summary(const char* label, const std::vector<std::string>& lemmas) {
+    for (const std::string& lemma : lemmas)
+      out_ << "      " << padded(std::exchange(label, ""), 11) << lemma << '\n';
   }
   void loop_proof(const Induction::Loop& loop) {
     fmt::print(out_, "    {}: {}\n", place(loop.where), loop.where.readable_text());

@@ -18,16 +18,33 @@ std::string covered_inputs(const MethodCheck& m) {
   const std::string method = m.entry.substr(m.entry.rfind('.', m.entry.find('(')) + 1);
   const bool is_cut = m.cut > 0 && o.unwind;
   std::vector<std::string> limits;
-  if (o.k) limits.push_back(counts_levels ? "up to " + counted(*o.k, "level") : fmt::format("access paths of up to {}", counted(*o.k, "field")));
-  for (const auto& [name, count] : o.scope) limits.push_back(fmt::format("at most {} of {}", counted(count, "object"), name == "*" ? "each class" : name));
+  if (o.k)
+    limits.push_back(counts_levels
+                         ? "up to " + counted(*o.k, "level")
+                         : fmt::format("access paths of up to {}", counted(*o.k, "field")));
+  for (const auto& [name, count] : o.scope)
+    limits.push_back(fmt::format("at most {} of {}", counted(count, "object"),
+                                 name == "*" ? "each class" : name));
   if (o.max_array_length)
-    limits.push_back(fmt::format("arrays of up to {} and strings of up to {}", counted(*o.max_array_length, "element"),
-                                 counted(o.max_string_length.value_or(*o.max_array_length), "character")));
+    limits.push_back(fmt::format(
+        "arrays of up to {} and strings of up to {}", counted(*o.max_array_length, "element"),
+        counted(o.max_string_length.value_or(*o.max_array_length), "character")));
   const std::string sizes = fmt::format("{}", fmt::join(limits, ", "));
-  if (!is_cut) return "covered: every valid input" + (sizes.empty() ? "" : (counts_levels ? " of " : " with ") + sizes);
-  return fmt::format("covered: the valid inputs on which {} at most {} iterations or nested calls{}",
-                     method + (counts_levels ? " needs" : " and the assumed invariant need"), *o.unwind,
-                     sizes.empty() ? "" : ", and which have " + sizes);
+  if (!is_cut)
+    return "covered: every valid input" +
+           (sizes.empty() ? "" : (counts_levels ? " of " : " with ") + sizes);
+  return fmt::format(
+      "covered: the valid inputs on which {} at most {} iterations or nested calls{}",
+      method + (counts_levels ? " needs" : " and the assumed invariant need"), *o.unwind,
+      sizes.empty() ? "" : ", and which have " + sizes);
+}
+
+std::string proved_on_trees(const MethodCheck& m, const Induction& proof) {
+  if (proof.shows != Induction::Shows::all)
+    return "some properties are proved for trees of every size";
+  return fmt::format("proved for trees of every size: it {}ends, and {}",
+                     m.options.keeps_invariants ? "keeps the invariant, " : "",
+                     m.verdict == Verdict::violation ? "fails only as listed" : "cannot fail");
 }
 
 std::string failure_sentence(const Breakage& b) {
@@ -35,13 +52,15 @@ std::string failure_sentence(const Breakage& b) {
   if (b.how == Breakage::How::never_ends)
     return fmt::format("the invariant never returns: it comes back here{}, in the same state", on);
   const bool is_test = b.result.starts_with("is ");
-  return fmt::format("{} {}{}{}", b.test.readable_text(), b.result.empty() ? "fails" : b.result, on,
-                     b.how == Breakage::How::fails && is_test ? ", and the invariant ends in an error" : "");
+  return fmt::format(
+      "{} {}{}{}", b.test.readable_text(), b.result.empty() ? "fails" : b.result, on,
+      b.how == Breakage::How::fails && is_test ? ", and the invariant ends in an error" : "");
 }
 
 std::string without_write(const Breakage& b) {
   if (b.writes.empty()) return "none";
-  return fmt::format("none of {}; the method wrote these:", b.node.empty() ? "that object" : b.node);
+  return fmt::format("none of {}; the method wrote these:",
+                     b.node.empty() ? "that object" : b.node);
 }
 
 }  // namespace heapsum::report

@@ -17,4 +17,7 @@ std::string failure_sentence(const Breakage& b);
 /// Says that the method has not written the node on which the invariant fails.
 std::string without_write(const Breakage& b);
 
+/// Returns what the proof for trees of every size shows of the method.
+std::string proved_on_trees(const MethodCheck& m, const Induction& proof);
+
 }  // namespace heapsum::report

@@ -35,7 +35,8 @@ class Evaluator {
 
   Expr invoked(MethodId m, const Exprs& arguments) {
     if (hooks_.effects != nullptr)
-      if (const auto result = hooks_.effects->instead_of(m, arguments, state_.guard)) return *result;
+      if (const auto result = hooks_.effects->instead_of(m, arguments, state_.guard))
+        return *result;
     const auto recursion =
         recursion_of([&](const Recursion& r) { return r.method == m && !r.loop; });
     return recursion ? called(*recursion, arguments)[0] : body_of(m, arguments);

@@ -38,6 +38,8 @@ struct Settings {
   task::BoundKinds raised{};
   /// Only of Java, and for about a second of counted work a method; only a round that decides the method counts.
   bool is_raising_brief = false;
+  /// With --keeps and no given bound, the brief raising is for both languages, has ten times the work, and each round counts.
+  bool raises_for_keeps = false;
   bool may_merge = false;  // where a method has many paths
   /// What they leave out is no reason against a method that has no other: it is safe within its bounds.
   task::BoundKinds accepted{};

@@ -8,6 +8,7 @@
 #include <heapsum/apps/check/sites.hpp>
 #include <heapsum/report/check.hpp>
 #include <heapsum/task/task.hpp>
+#include <heapsum/verdict/evidence.hpp>
 
 #include "proof_work.hpp"
 
@@ -19,6 +20,7 @@ struct BeyondBounds {
   report::Induction report{};
   bool may_overflow = false;  // the stack of Java
   ProofLimit limit = ProofLimit::none;
+  std::optional<verdict::Proved> on_trees{};  // keeping/on_trees.hpp; none: it was not tried
 };
 
 /// Where the program has a loop or a recursion, a part of the time is for induction.

@@ -85,6 +85,7 @@ class Audit {
       const auto subject = project_.subject(classfile::top_level(m.owner->name));
       // Contracts and a symbolic main say themselves what is to be checked.
       if (subject->has_contracts() || subject->is_symbolic_main()) continue;
+      if (subject->is_of_invariant(*m.owner->file, *m.method)) continue;
       const bool is_for_callers = inherited.contains(m.method) || is_named_by_callers(m);
       const bool may_be_reached =
           is_behind_object(m) ? handed.contains(m.method) ||

@@ -13,7 +13,8 @@ namespace heapsum::check {
 bool is_left_out(const programs::Target& target, const semantics::Outcome& outcome,
                  const std::set<semantics::OutcomeKind>& ignored) {
   using enum semantics::OutcomeKind;
-  if (!ignored.contains(outcome.kind) || syntax::is_kept(target.program, outcome.where)) return false;
+  if (!ignored.contains(outcome.kind) || syntax::is_kept(target.program, outcome.where))
+    return false;
   if (outcome.kind != exception || !target.java) return true;
   const syntax::Program& program = target.program;
   const auto class_of = [&](semantics::OutcomeKind kind) {

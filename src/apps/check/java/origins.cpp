@@ -173,7 +173,8 @@ void relocate(const programs::Project& project, const programs::Target& target,
   for (report::Decision& step : defect.decisions) give_path(project, target, step.where);
   if (!defect.kept.breakage) return;
   give_path(project, target, defect.kept.breakage->test);
-  for (report::PlaceInSource& write : defect.kept.breakage->writes) give_path(project, target, write);
+  for (report::PlaceInSource& write : defect.kept.breakage->writes)
+    give_path(project, target, write);
 }
 
 void relocate(const programs::Project& project, const programs::Target& target,

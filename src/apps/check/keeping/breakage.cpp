@@ -48,13 +48,17 @@ class BreakageWatch {
   void expect_endless(ExprId at) { endless_at_ = at; }
 
   Breakage take() && {
-    const FailingTest test = endless_at_ ? FailingTest{*endless_at_, endless_on_}
-                                         : tests_.failing().value_or(FailingTest{body_of_invariant()});
+    const FailingTest test = endless_at_
+                                 ? FailingTest{*endless_at_, endless_on_}
+                                 : tests_.failing().value_or(FailingTest{body_of_invariant()});
     found_.test = places_[test.at];
     if (test.result) found_.result = *test.result ? "is true" : "is false";
     if (const auto& error = tests_.error(); error && !endless_at_) {
       found_.how = Breakage::How::fails;
-      if (!test.result) found_.result = error->kind == OutcomeKind::invariant ? "fails" : fmt::format("ends in a {}", word(error->kind));
+      if (!test.result)
+        found_.result = error->kind == OutcomeKind::invariant
+                            ? "fails"
+                            : fmt::format("ends in a {}", word(error->kind));
     }
     if (endless_at_) found_.how = Breakage::How::never_ends;
     const Location node = after_.index.contains(test.node) ? test.node : subject_;
@@ -90,7 +94,8 @@ class BreakageWatch {
 
   void begin_method(const guard::Terms& terms, const Config& c) {
     is_in_method_ = true;
-    const StructurePrinter::Roots roots = roots_of(c, 1 + program_[program_.entry].parameters.size());
+    const StructurePrinter::Roots roots =
+        roots_of(c, 1 + program_[program_.entry].parameters.size());
     found_.before = printer_.shown(terms, c, roots).lines;
     std::vector<std::string> arguments;
     for (const auto& [name, value] : roots)
@@ -103,7 +108,8 @@ class BreakageWatch {
     is_in_invariant_ = true;
     const syntax::Invoke& call = syntax::invariant_call(program_, assertion_);
     std::size_t slots = 1 + program_[program_.entry].parameters.size();
-    for (const ExprId e : syntax::subexpressions(program_, call.of_class ? call.arguments[0] : call.object))
+    for (const ExprId e :
+         syntax::subexpressions(program_, call.of_class ? call.arguments[0] : call.object))
       if (const auto* variable = std::get_if<syntax::Variable>(&program_[e].node)) {
         slots = std::max(slots, variable->slot.index() + 1);
         subject_ = object_in(c.env[variable->slot]);
@@ -113,12 +119,12 @@ class BreakageWatch {
         subject_ = object_in(c.heap[subject_].fields[outer->slot.index()]);
     after_ = printer_.shown(terms, c, roots_of(c, slots));
     if (const semantics::Thrown* x = semantics::thrown_before_invariant(program_, c.kont))
-      found_.after_throw = fmt::format(
-          "{} at {}",
-          x->kind == OutcomeKind::exception
-              ? places_.source().class_name(c.heap[x->object.location()].of)
-              : fmt::format("a {}", word(x->kind)),
-          report::shown(places_[x->at]));
+      found_.after_throw =
+          fmt::format("{} at {}",
+                      x->kind == OutcomeKind::exception
+                          ? places_.source().class_name(c.heap[x->object.location()].of)
+                          : fmt::format("a {}", word(x->kind)),
+                      report::shown(places_[x->at]));
   }
 
   void note_write(const Config& c) {
@@ -127,7 +133,8 @@ class BreakageWatch {
     std::optional<Write> write;
     if (const auto* k = std::get_if<semantics::WriteOf>(&c.kont.top())) {
       const auto& e = std::get<syntax::WriteField>(program_[k->at].node);
-      write = {k->at, e.of_class ? Location() : object_in(c.env[e.object]), object_in(given->value)};
+      write = {k->at, e.of_class ? Location() : object_in(c.env[e.object]),
+               object_in(given->value)};
     } else if (const auto* index = std::get_if<semantics::RightOf>(&c.kont.top())) {
       if (const auto* e = std::get_if<syntax::WriteElement>(&program_[index->at].node))
         write = {index->at, object_in(c.env[e->array]), object_in(given->value)};
@@ -168,8 +175,9 @@ class BreakageWatch {
 const explore::Seen kNothing = [](const guard::Terms&, const Config&) {};
 
 /// Returns the step at which the run begins the assertion.
-std::optional<std::uint64_t> start_of(const syntax::Program& program, const semantics::InputHeap& input,
-                                      ExprId assertion, std::uint64_t most_steps) {
+std::optional<std::uint64_t> start_of(const syntax::Program& program,
+                                      const semantics::InputHeap& input, ExprId assertion,
+                                      std::uint64_t most_steps) {
   std::optional<std::uint64_t> step;
   bool is_last = false;
   const auto look = [&](const guard::Terms&, const Config& c) {
@@ -184,8 +192,9 @@ std::optional<std::uint64_t> start_of(const syntax::Program& program, const sema
 
 }  // namespace
 
-std::optional<Breakage> breakage_of(report::DescribedPlaces& places, const semantics::InputHeap& input,
-                                    ExprId assertion, std::uint64_t most_steps) {
+std::optional<Breakage> breakage_of(report::DescribedPlaces& places,
+                                    const semantics::InputHeap& input, ExprId assertion,
+                                    std::uint64_t most_steps) {
   const syntax::Program& program = places.program();
   std::optional<semantics::Outcome> end;
   explore::run_concretely(program, input, most_steps, [&](const Config& c) { end = c.outcome(); });
@@ -212,7 +221,9 @@ bool needs_inner_fields(const syntax::Program& program, const semantics::InputHe
   bool needs = false;
   const auto look = [&](const guard::Terms&, const Config& c) {
     const auto* given = std::get_if<semantics::Return>(&c.control);
-    const auto* read = given != nullptr && !c.kont.empty() ? std::get_if<semantics::ReadOf>(&c.kont.top()) : nullptr;
+    const auto* read = given != nullptr && !c.kont.empty()
+                           ? std::get_if<semantics::ReadOf>(&c.kont.top())
+                           : nullptr;
     if (read == nullptr || object_in(given->value) != Location::input(0)) return;
     const auto& e = std::get<syntax::ReadField>(program[read->at].node);
     const auto* call = std::get_if<semantics::PopTo>(c.kont.newest_where(

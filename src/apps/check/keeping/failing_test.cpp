@@ -94,7 +94,8 @@ void TestWatch::fails(OutcomeKind kind, ExprId at) {
   const auto has_test = [](const Activation& a) { return a.last.has_value(); };
   const auto own = std::ranges::find_if(stack_ | std::views::reverse, has_test);
   if (own != stack_.rend()) failing_ = own->of_callee ? own->of_callee : own->last;
-  const bool is_deliberate = kind == OutcomeKind::exception || kind == OutcomeKind::assertion_failure;
+  const bool is_deliberate =
+      kind == OutcomeKind::exception || kind == OutcomeKind::assertion_failure;
   if (!failing_ || (!is_deliberate && source_.is_users(at)))
     failing_ = FailingTest{at, failing_ ? failing_->node : Location()};
 }
@@ -111,14 +112,16 @@ bool TestWatch::is_pass(syntax::MethodId m) {
            (call != nullptr &&
             syntax::reached_methods(program_, program_[call->target].body).contains(call->target));
   };
-  return known->second = !program_[m].is_library &&
-                         std::ranges::any_of(syntax::reached_code(program_, program_[m].body), repeats);
+  return known->second =
+             !program_[m].is_library &&
+             std::ranges::any_of(syntax::reached_code(program_, program_[m].body), repeats);
 }
 
 Location TestWatch::node_at(const Config& c, ExprId at) const {
   // A recursion has its node among the parameters, and its bounds after it. A loop has it in a variable that the test names.
   std::vector<syntax::LocalSlot> slots;
-  const std::size_t parameters = stack_.empty() ? 0 : program_[stack_.back().method].parameters.size();
+  const std::size_t parameters =
+      stack_.empty() ? 0 : program_[stack_.back().method].parameters.size();
   for (std::size_t i = 0; i <= parameters; ++i) slots.emplace_back(i);
   if (stack_.empty() || program_[stack_.back().method].body != at)
     for (const ExprId e : syntax::subexpressions(program_, at))

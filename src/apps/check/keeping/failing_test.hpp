@@ -22,7 +22,8 @@ struct FailingTest {
 
 class TestWatch {
  public:
-  explicit TestWatch(const report::FrontEnd& source) : source_(source), program_(source.program()) {}
+  explicit TestWatch(const report::FrontEnd& source)
+      : source_(source), program_(source.program()) {}
 
   /// Gets each state from the evaluation of the assertion on.
   void see(const semantics::Config& c);

@@ -50,8 +50,8 @@ void KeptPaths::see(const Config& ended) {
     keep_first_and_last(cut_, ended);
 }
 
-std::optional<std::vector<semantics::InputHeap>> KeptPaths::inputs_of_throw(task::Desk& desk,
-                                                                            syntax::ExprId at) const {
+std::optional<std::vector<semantics::InputHeap>> KeptPaths::inputs_of_throw(
+    task::Desk& desk, syntax::ExprId at) const {
   const auto paths = throws_.find(at);
   if (paths == throws_.end() || paths->second.size() > kMostThrows) return std::nullopt;
   std::vector<semantics::InputHeap> all;
@@ -63,7 +63,8 @@ std::optional<std::vector<semantics::InputHeap>> KeptPaths::inputs_of_throw(task
   return all;
 }
 
-void KeptPaths::amend(task::Desk& desk, const explore::Result& result, std::vector<Gap>& gaps) const {
+void KeptPaths::amend(task::Desk& desk, const explore::Result& result,
+                      std::vector<Gap>& gaps) const {
   const auto is_valid = [&](const Config& path) {
     const auto input = desk.any_input_of(path);
     return !input || is_valid_input(program_, *input);
@@ -75,8 +76,8 @@ void KeptPaths::amend(task::Desk& desk, const explore::Result& result, std::vect
   std::ranges::stable_partition(gaps, [](const Gap& gap) { return gap.kind != Gap::Kind::heaps; });
   // Any proof holds of an invariant that no input satisfies.
   const auto is_vacuous = [](const Gap& gap) { return gap.kind == Gap::Kind::unexplored; };
-  if (syntax::has_assumptions(program_) && result.complete() <= result.unsure && !has_entered_method_ &&
-      std::ranges::none_of(gaps, is_vacuous))
+  if (syntax::has_assumptions(program_) && result.complete() <= result.unsure &&
+      !has_entered_method_ && std::ranges::none_of(gaps, is_vacuous))
     gaps.push_back({Gap::Kind::missing_input, "no input was found that satisfies the invariant"});
 }
 
@@ -95,9 +96,11 @@ std::string KeptPaths::uncovered(task::Desk& desk) const {
   const auto source = task_.target.front_end();
   const std::size_t nodes = nodes_in(program_, *least);
   const std::string values = report::in_one_line(source->described(*least));
-  return fmt::format("not covered: a valid input {}, on which {} needs more than {} iterations or nested calls",
-                     nodes > 0 || values.empty() ? fmt::format("of {} node{}", nodes, nodes == 1 ? "" : "s") : "with " + values,
-                     is_in_invariant ? "the invariant" : source->entry(), task_.bounds.unwind);
+  return fmt::format(
+      "not covered: a valid input {}, on which {} needs more than {} iterations or nested calls",
+      nodes > 0 || values.empty() ? fmt::format("of {} node{}", nodes, nodes == 1 ? "" : "s")
+                                  : "with " + values,
+      is_in_invariant ? "the invariant" : source->entry(), task_.bounds.unwind);
 }
 
 std::optional<Gap> unasserted_write(const programs::Target& target) {
@@ -110,21 +113,26 @@ std::optional<Gap> unasserted_write(const programs::Target& target) {
   for (const syntax::MethodId m : syntax::reached_methods(program, program[entry].body))
     for (const syntax::ExprId e : syntax::subexpressions(program, program[m].body))
       if (const auto* write = std::get_if<syntax::WriteField>(&program[e].node);
-          write == nullptr || write->variable != "this" || program[m].role != syntax::Method::Role::constructor)
+          write == nullptr || write->variable != "this" ||
+          program[m].role != syntax::Method::Role::constructor)
         code.push_back(e);
   const std::set<std::string> written = lower::declared_field_use(program, code).writes;
   const auto source = target.front_end();
   for (const syntax::MethodId invariant : invariants) {
     const auto asserts_it = [&](syntax::ExprId at) {
-      return program[syntax::invariant_call(program, at).target].selector == program[invariant].selector;
+      return program[syntax::invariant_call(program, at).target].selector ==
+             program[invariant].selector;
     };
     if (std::ranges::any_of(program.keeping.assertions, asserts_it)) continue;
     for (const std::string& field :
-         lower::declared_field_use(program, syntax::reached_code(program, program[invariant].body)).reads)
+         lower::declared_field_use(program, syntax::reached_code(program, program[invariant].body))
+             .reads)
       if (written.contains(field))
-        return Gap{Gap::Kind::missing_input,
-                   fmt::format("it writes {}, which {} reads, and has no object of which that could be asserted",
-                               field == "[]" ? "an array" : "the field " + field, source->method_name(invariant))};
+        return Gap{
+            Gap::Kind::missing_input,
+            fmt::format(
+                "it writes {}, which {} reads, and has no object of which that could be asserted",
+                field == "[]" ? "an array" : "the field " + field, source->method_name(invariant))};
   }
   return std::nullopt;
 }

@@ -29,9 +29,11 @@ class MethodTests {
         from_arguments_(std::move(from_arguments)) {
     for (const ExprId e : code_)
       for (const ExprId part : syntax::children(program[e].node)) parents_[part] = e;
-    for (std::size_t known = ~std::size_t{0}; std::exchange(known, from_arguments_.size()) != from_arguments_.size();)
+    for (std::size_t known = ~std::size_t{0};
+         std::exchange(known, from_arguments_.size()) != from_arguments_.size();)
       for (const ExprId e : code_)
-        if (const auto stored = stored_by(e); stored && !is_temporary(e) && reads_argument(stored->second))
+        if (const auto stored = stored_by(e);
+            stored && !is_temporary(e) && reads_argument(stored->second))
           from_arguments_.insert(stored->first);
   }
 
@@ -39,7 +41,8 @@ class MethodTests {
     return std::ranges::any_of(syntax::subexpressions(program_, whole), [&](ExprId e) {
       const auto* variable = std::get_if<syntax::Variable>(&program_[e].node);
       if (variable == nullptr || is_class_name(e)) return false;
-      const std::optional<ExprId> value = program_.temporaries.contains(variable->name) ? value_of_temporary(e) : std::nullopt;
+      const std::optional<ExprId> value =
+          program_.temporaries.contains(variable->name) ? value_of_temporary(e) : std::nullopt;
       return value ? reads_argument(*value) : from_arguments_.contains(variable->slot);
     });
   }
@@ -64,15 +67,18 @@ class MethodTests {
       const bool is_branch = std::holds_alternative<syntax::If>(parent) ||
                              std::holds_alternative<syntax::And>(parent) ||
                              std::holds_alternative<syntax::Or>(parent);
-      if (is_branch && syntax::children(parent).front() != e) return {syntax::children(parent).front()};
+      if (is_branch && syntax::children(parent).front() != e)
+        return {syntax::children(parent).front()};
     }
     return {};
   }
 
  private:
   [[nodiscard]] std::optional<std::pair<LocalSlot, ExprId>> stored_by(ExprId e) const {
-    if (const auto* assign = std::get_if<syntax::Assign>(&program_[e].node)) return {{assign->slot, assign->value}};
-    if (const auto* let = std::get_if<syntax::Let>(&program_[e].node)) return {{let->slot, let->value}};
+    if (const auto* assign = std::get_if<syntax::Assign>(&program_[e].node))
+      return {{assign->slot, assign->value}};
+    if (const auto* let = std::get_if<syntax::Let>(&program_[e].node))
+      return {{let->slot, let->value}};
     return std::nullopt;
   }
 
@@ -86,7 +92,8 @@ class MethodTests {
     const syntax::Node* parent = parents_.contains(e) ? &program_[parents_.at(e)].node : nullptr;
     const auto* call = std::get_if<syntax::Invoke>(parent);
     const auto* read = std::get_if<syntax::ReadField>(parent);
-    return (call != nullptr && call->of_class && call->object == e) || (read != nullptr && read->of_class);
+    return (call != nullptr && call->of_class && call->object == e) ||
+           (read != nullptr && read->of_class);
   }
 
   /// Returns the value of the last assignment before the use, in a sequence around it.
@@ -95,7 +102,8 @@ class MethodTests {
     for (ExprId e = use; parents_.contains(e); e = parents_.at(e))
       if (const auto* steps = std::get_if<syntax::Begin>(&program_[parents_.at(e)].node))
         for (auto step = std::ranges::find(steps->body, e); step != steps->body.begin();)
-          if (const auto stored = stored_by(*--step); stored && stored->first == slot) return stored->second;
+          if (const auto stored = stored_by(*--step); stored && stored->first == slot)
+            return stored->second;
     return std::nullopt;
   }
 
@@ -110,7 +118,8 @@ class MethodTests {
       for (const ExprId e : syntax::subexpressions(program_, all.blocks[i].body))
         if (const auto* jump = std::get_if<syntax::Goto>(&program_[e].node)) {
           const auto* branch = std::get_if<syntax::If>(&program_[parents_.at(e)].node);
-          edges.push_back({i, jump->target, branch != nullptr ? std::optional(branch->condition) : std::nullopt});
+          edges.push_back({i, jump->target,
+                           branch != nullptr ? std::optional(branch->condition) : std::nullopt});
         }
     return edges;
   }
@@ -124,13 +133,15 @@ class MethodTests {
   [[nodiscard]] std::vector<ExprId> tests_of_block(const syntax::Blocks& all, ExprId body) const {
     const std::vector<Edge> edges = edges_of(all);
     std::vector<ExprId> tests;
-    std::vector<std::size_t> blocks{static_cast<std::size_t>(std::ranges::find(all.blocks, body, &syntax::Block::body) - all.blocks.begin())};
+    std::vector<std::size_t> blocks{static_cast<std::size_t>(
+        std::ranges::find(all.blocks, body, &syntax::Block::body) - all.blocks.begin())};
     const auto add = [&](const Edge& edge) {
       if (edge.test && std::ranges::count(tests, *edge.test) == 0) tests.push_back(*edge.test);
       if (std::ranges::count(blocks, edge.from) == 0) blocks.push_back(edge.from);
     };
     const auto is_of_same_statement = [&](ExprId test) {
-      return std::ranges::any_of(tests, [&](ExprId known) { return line_of(known) == line_of(test); });
+      return std::ranges::any_of(tests,
+                                 [&](ExprId known) { return line_of(known) == line_of(test); });
     };
     for (std::size_t next = 0; next < blocks.size(); ++next) {
       const bool is_first = tests.empty();
@@ -138,8 +149,8 @@ class MethodTests {
         if (edge.to != blocks[next]) continue;
         if (is_first || (edge.test && is_of_same_statement(*edge.test))) add(edge);
         for (const Edge& inner : edges)
-          if (edge.from >= edge.to && inner.test && inner.from >= edge.to && inner.from <= edge.from &&
-              std::ranges::count(tests, *inner.test) == 0)
+          if (edge.from >= edge.to && inner.test && inner.from >= edge.to &&
+              inner.from <= edge.from && std::ranges::count(tests, *inner.test) == 0)
             tests.push_back(*inner.test);
       }
     }
@@ -162,10 +173,12 @@ bool may_test_emptiness(const Program& program, const std::vector<ExprId>& code)
     const syntax::Node& node = program[e].node;
     if (const auto* order = std::get_if<syntax::Compare>(&node))
       return is_small(order->right, 0) || is_small(order->left, 0) ||
-             (is_small(order->right, 1) && (order->op == syntax::CompareOp::less || order->op == syntax::CompareOp::greater_equal));
+             (is_small(order->right, 1) && (order->op == syntax::CompareOp::less ||
+                                            order->op == syntax::CompareOp::greater_equal));
     const auto* equal = std::get_if<syntax::Equal>(&node);
     if (equal == nullptr) return !std::holds_alternative<syntax::Arithmetic>(node);
-    return !program[equal->left].type.is_number() || is_small(equal->right, 0) || is_small(equal->left, 0);
+    return !program[equal->left].type.is_number() || is_small(equal->right, 0) ||
+           is_small(equal->left, 0);
   });
 }
 
@@ -175,7 +188,8 @@ bool is_valid_without_nodes(const Program& program, InputHeap input) {
   InputHeap::Object& receiver = input.objects[0];
   for (std::size_t i = 0; i < receiver.fields.size(); ++i) {
     const syntax::Type type = program[receiver.of].fields[i].type.resolved;
-    if (type.is_number() || (type.kind == syntax::Type::Kind::object && syntax::is_linked_class(program, type.of)))
+    if (type.is_number() ||
+        (type.kind == syntax::Type::Kind::object && syntax::is_linked_class(program, type.of)))
       receiver.fields[i] = semantics::default_input(type);
   }
   return is_valid_input(program, input);
@@ -183,21 +197,27 @@ bool is_valid_without_nodes(const Program& program, InputHeap input) {
 
 bool are_all_empty(const Program& program, const std::vector<ExprId>& tests, const AllInputs& all) {
   std::vector<ExprId> code;
-  for (const ExprId test : tests) std::ranges::copy(syntax::reached_code(program, test), std::back_inserter(code));
+  for (const ExprId test : tests)
+    std::ranges::copy(syntax::reached_code(program, test), std::back_inserter(code));
   std::set<std::string> of_invariant;
   for (const ExprId assertion : program.keeping.assertions)
     of_invariant.merge(syntax::field_use(program, syntax::reached_code(program, assertion)).reads);
   const std::set<std::string> read = syntax::field_use(program, code).reads;
   const auto is_read = [&](const std::string& name) { return read.contains(name); };
-  const auto inputs = std::ranges::any_of(of_invariant, is_read) && may_test_emptiness(program, code) ? all() : std::nullopt;
+  const auto inputs =
+      std::ranges::any_of(of_invariant, is_read) && may_test_emptiness(program, code)
+          ? all()
+          : std::nullopt;
   if (!inputs || inputs->empty()) return false;
   constexpr std::size_t kMostSentinels = 2;
   const std::size_t nodes = nodes_in(program, inputs->front());
-  if (nodes > 0 && (nodes > kMostSentinels || is_valid_without_nodes(program, inputs->front()))) return false;
+  if (nodes > 0 && (nodes > kMostSentinels || is_valid_without_nodes(program, inputs->front())))
+    return false;
   const auto counts_nothing = [&](const InputHeap::Object& object) {
     for (std::size_t i = 0; i < object.fields.size(); ++i)
       if (const auto* number = std::get_if<std::int64_t>(&object.fields[i]);
-          number != nullptr && *number > 0 && is_read(syntax::field_name(program, object.of, syntax::FieldSlot(i))))
+          number != nullptr && *number > 0 &&
+          is_read(syntax::field_name(program, object.of, syntax::FieldSlot(i))))
         return false;
     return true;
   };
@@ -211,10 +231,13 @@ bool are_all_empty(const Program& program, const std::vector<ExprId>& tests, con
 std::string refusal_in(const Program& program, const InputHeap& input, std::uint64_t most_steps,
                        const AllInputs& all) {
   std::vector<explore::Active> stack = explore::calls_at_error(program, input, most_steps);
-  std::erase_if(stack, [&](const explore::Active& a) { return program[a.in].role == syntax::Method::Role::wrapper; });
+  std::erase_if(stack, [&](const explore::Active& a) {
+    return program[a.in].role == syntax::Method::Role::wrapper;
+  });
   if (stack.empty()) return {};
   std::set<LocalSlot> from_arguments;
-  for (std::size_t i = 1; i <= program[stack.back().in].parameters.size(); ++i) from_arguments.emplace(i);
+  for (std::size_t i = 1; i <= program[stack.back().in].parameters.size(); ++i)
+    from_arguments.emplace(i);
   // A helper may only throw, so the test is that of the innermost method which has one.
   std::vector<ExprId> tests;
   bool reads_argument = false;
@@ -227,7 +250,7 @@ std::string refusal_in(const Program& program, const InputHeap& input, std::uint
     from_arguments = method.passed_by(active.at);
   }
   if (reads_argument) return "its test reads an argument";
-  return are_all_empty(program, tests, all) ? "it occurs only on an empty structure" : "";
+  return are_all_empty(program, tests, all) ? kOnlyWhenEmpty : "";
 }
 
 std::size_t nodes_in(const Program& program, const InputHeap& input) {
@@ -241,9 +264,10 @@ bool is_valid_input(const Program& program, const InputHeap& input) {
   constexpr std::uint64_t kSteps = 200'000;
   if (!syntax::has_assumptions(program)) return true;
   bool returns = false;
-  explore::run_concretely(syntax::assumptions_alone(program), input, kSteps, [&](const semantics::Config& end) {
-    returns = end.outcome().kind == semantics::OutcomeKind::returned;
-  });
+  explore::run_concretely(syntax::assumptions_alone(program), input, kSteps,
+                          [&](const semantics::Config& end) {
+                            returns = end.outcome().kind == semantics::OutcomeKind::returned;
+                          });
   return returns;
 }
 

@@ -12,6 +12,8 @@
 
 namespace heapsum::check {
 
+inline constexpr const char* kOnlyWhenEmpty = "it occurs only on an empty structure";
+
 /// Returns the inputs of all paths that end at the throw; nothing if one of them is not known.
 using AllInputs = std::function<std::optional<std::vector<semantics::InputHeap>>()>;
 

@@ -36,9 +36,11 @@ class StructurePrinter::Walk {
     }
     for (const Row& row : rows_) {
       // Without a second link the structure is a chain, whose nodes need no further indentation.
-      const std::size_t depth = inner_links_.size() > 1 ? row.depth : std::min<std::size_t>(row.depth, 1);
+      const std::size_t depth =
+          inner_links_.size() > 1 ? row.depth : std::min<std::size_t>(row.depth, 1);
       all_.lines.push_back(fmt::format("{:{}}{}{}{}", "", 2 * depth, row.head,
-                                       row.values.empty() ? "" : "  ", fmt::join(row.values, ", ")));
+                                       row.values.empty() ? "" : "  ",
+                                       fmt::join(row.values, ", ")));
     }
     return std::move(all_);
   }
@@ -50,7 +52,8 @@ class StructurePrinter::Walk {
     for (const auto& [name, part] : fields_of(l)) parts.push_back(text_of(part));
     if (syntax::is_array(places_.program(), c_.heap[l].of))
       return fmt::format("[{}]", fmt::join(parts, ", "));
-    return fmt::format("{}({})", places_.source().class_name(c_.heap[l].of), fmt::join(parts, ", "));
+    return fmt::format("{}({})", places_.source().class_name(c_.heap[l].of),
+                       fmt::join(parts, ", "));
   }
 
  private:
@@ -103,7 +106,8 @@ class StructurePrinter::Walk {
     const std::string name = printer_.name_of(l);
     const std::size_t at = all_.index[l] = rows_.size();
     rows_.push_back({depth, link.empty() ? name : fmt::format("{}: {}", link, name)});
-    all_.picture.objects.push_back({name, places_.source().class_name(c_.heap[l].of), l.is_input(), "", {}});
+    all_.picture.objects.push_back(
+        {name, places_.source().class_name(c_.heap[l].of), l.is_input(), "", {}});
     for (const auto& [field, value] : fields_of(l)) add_field(at, field, value);
   }
 
@@ -140,7 +144,8 @@ ShownStructure StructurePrinter::shown(const guard::Terms& terms, const semantic
   return Walk(*this, terms, c).of(roots);
 }
 
-std::string StructurePrinter::text_of(const guard::Terms& terms, const semantics::Config& c, const Value& value) {
+std::string StructurePrinter::text_of(const guard::Terms& terms, const semantics::Config& c,
+                                      const Value& value) {
   const std::string name = name_of(object_in(value));
   return name.empty() ? Walk(*this, terms, c).text_of(value) : name;
 }

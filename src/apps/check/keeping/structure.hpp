@@ -27,7 +27,8 @@ class StructurePrinter {
 
   ShownStructure shown(const guard::Terms& terms, const semantics::Config& c, const Roots& roots);
   /// Returns the name of a node, and any other value as its holder's line has it.
-  std::string text_of(const guard::Terms& terms, const semantics::Config& c, const semantics::Value& value);
+  std::string text_of(const guard::Terms& terms, const semantics::Config& c,
+                      const semantics::Value& value);
   /// Empty for an object that no state has shown.
   [[nodiscard]] std::string name_of(semantics::Location object) const;
 

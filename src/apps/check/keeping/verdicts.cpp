@@ -9,10 +9,12 @@ using report::Label;
 
 void weigh_kept_defects(const Settings& settings, verdict::Table& method) {
   method.doubt([&](const report::Defect& d) -> std::optional<std::string> {
-    const bool is_in_doubt = d.kept.breakage || (settings.excuses_refusals && d.kept.refusal.empty());
+    const bool is_in_doubt =
+        d.kept.breakage || (settings.excuses_refusals && d.kept.refusal.empty());
     if (!d.kept.needs_inner_fields || !d.made_by.empty() || !is_in_doubt) return std::nullopt;
-    return fmt::format("{}: {}: {}, but only for fields of the inner object that no calls were found to build",
-                       shown(d.where), title(d), d.where.readable_text());
+    return fmt::format(
+        "{}: {}: {}, but only for fields of the inner object that no calls were found to build",
+        shown(d.where), title(d), d.where.readable_text());
   });
 }
 

@@ -57,9 +57,11 @@ std::set<std::string> relevant_names(const syntax::Program& program, const std::
       add_summands(program, write->value, summands["." + write->field]);
     // A parameter of a recursion may only count, too.
     if (const auto* call = std::get_if<syntax::Invoke>(&program[at].node);
-        call != nullptr && code.contains(program[call->target].body) && !program[call->target].overridden)
+        call != nullptr && code.contains(program[call->target].body) &&
+        !program[call->target].overridden)
       for (std::size_t i = 0; i < call->arguments.size(); ++i)
-        add_summands(program, call->arguments[i], summands[program[call->target].parameters[i].name]);
+        add_summands(program, call->arguments[i],
+                     summands[program[call->target].parameters[i].name]);
   }
   std::set<ExprId> used = code;
   for (const auto& [name, reads] : summands)
@@ -74,8 +76,8 @@ std::set<std::string> relevant_names(const syntax::Program& program, const std::
   return names;
 }
 
-  /// A cell of the state: its kind, and a number. Objects are numbered in the order in which they are reached.
-  using Cell = std::variant<std::monostate, guard::Formula, guard::NumberTerm, std::size_t>;
+/// A cell of the state: its kind, and a number. Objects are numbered in the order in which they are reached.
+using Cell = std::variant<std::monostate, guard::Formula, guard::NumberTerm, std::size_t>;
 
 /// Reads that part of a state which can influence some code.
 class RelevantState {
@@ -193,7 +195,8 @@ std::set<ExprId> heads_in(const syntax::Program& program, const std::set<ExprId>
   for (const syntax::Method& m : program.methods)
     if (code.contains(m.body) && !m.is_library) heads.insert(m.body);
   for (const ExprId at : code)
-    if (const auto* jump = std::get_if<syntax::Goto>(&program[at].node); jump != nullptr && jump->back)
+    if (const auto* jump = std::get_if<syntax::Goto>(&program[at].node);
+        jump != nullptr && jump->back)
       heads.insert(std::get<syntax::Blocks>(program[jump->blocks].node).blocks[jump->target].body);
   for (const syntax::Expr& e : program.exprs)
     if (const auto* loop = std::get_if<syntax::While>(&e.node)) heads.insert(loop->condition);
@@ -203,13 +206,14 @@ std::set<ExprId> heads_in(const syntax::Program& program, const std::set<ExprId>
 }  // namespace
 
 /// The steps between two such states use no older frame, and no value in which the states differ. So they repeat for ever.
-std::optional<ExprId> repeated_state(const syntax::Program& program, const semantics::InputHeap& input,
-                                     std::uint64_t after) {
+std::optional<ExprId> repeated_state(const syntax::Program& program,
+                                     const semantics::InputHeap& input, std::uint64_t after) {
   const auto watch = [&](const std::function<void(const Config&)>& see) {
     const auto in_window = [&](const guard::Terms&, const Config& c) {
       if (c.steps >= after + kStepsOfPhase && c.steps < after + 3 * kStepsOfPhase) see(c);
     };
-    explore::follow_concretely(program, input, after + 3 * kStepsOfPhase, in_window, [](const guard::Terms&, const Config&) {});
+    explore::follow_concretely(program, input, after + 3 * kStepsOfPhase, in_window,
+                               [](const guard::Terms&, const Config&) {});
   };
   std::set<ExprId> code;
   watch([&](const Config& c) {
@@ -229,7 +233,9 @@ std::optional<ExprId> repeated_state(const syntax::Program& program, const seman
     if (found || eval == nullptr || !heads.contains(eval->expr)) return;
     const auto* call = std::get_if<semantics::PopTo>(c.kont.newest_where(
         [](const semantics::Frame& k) { return std::holds_alternative<semantics::PopTo>(k); }));
-    Visit now{c.kont.depth(), {eval->expr, relevant.state_of(c, program[call != nullptr ? call->callee : program.entry])}};
+    Visit now{c.kont.depth(),
+              {eval->expr,
+               relevant.state_of(c, program[call != nullptr ? call->callee : program.entry])}};
     if (now.state.second.size() > kMostValues) return;
     if (std::ranges::count(visits, now.state, &Visit::state) > 0) found = eval->expr;
     visits.push_back(std::move(now));

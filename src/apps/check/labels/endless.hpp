@@ -22,6 +22,7 @@ EndlessRun endless_run(const syntax::Program& program, const semantics::InputHea
 
 /// Watches the run from about `after` steps on. Returns the head of a loop or the body of a recursion at which a state comes back.
 std::optional<syntax::ExprId> repeated_state(const syntax::Program& program,
-                                             const semantics::InputHeap& input, std::uint64_t after);
+                                             const semantics::InputHeap& input,
+                                             std::uint64_t after);
 
 }  // namespace heapsum::check

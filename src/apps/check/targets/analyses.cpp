@@ -7,6 +7,7 @@
 #include <heapsum/task/bookmark.hpp>
 
 #include "bounds/any_length.hpp"
+#include "keeping/on_trees.hpp"
 #include "passes.hpp"
 
 namespace heapsum::check {
@@ -61,6 +62,10 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
   // Induction does not depend on the bounds, so it is tried once.
   if (!searched.shown) searched.shown = beyond_bounds(task, *beyond.rounds, effort);
   table.add(evidence_of(*searched.shown, induction, searched.overflows));
+  if (table.open().is_proved || open.gaps.contains(missing_input) || !pass::kTrees.runs()) return;
+  std::optional<verdict::Proved>& on_trees = searched.shown->on_trees;
+  if (!on_trees && effort == Effort::full) on_trees = proof_on_trees(task, table);
+  if (on_trees) table.add(*on_trees);
 }
 
 CheckedMethod Analyses::attempt(std::size_t at, const task::Rung& rung, Beyond beyond) {

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// The proof for trees of every size (unfold/any_size.hpp), as evidence about the searched program.
+#pragma once
+
+#include <optional>
+
+#include <heapsum/task/task.hpp>
+#include <heapsum/verdict/table.hpp>
+
+namespace heapsum::check {
+
+/// Returns nothing if the method assumes no recursive invariant, or if the search has found a failure that is no throw.
+std::optional<verdict::Proved> proof_on_trees(const task::Task& task,
+                                              const verdict::Table& searched);
+
+}  // namespace heapsum::check

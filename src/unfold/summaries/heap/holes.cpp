@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "summaries/heap/holes.hpp"
+
+#include <algorithm>
+
+namespace heapsum::unfold::trees {
+
+Exprs Context::values() const {
+  Exprs all{up, low, high, nodes, depth};
+  all.insert(all.end(), expected.begin(), expected.end());
+  return all;
+}
+
+Context Context::of(const Exprs& values) {
+  auto next = values.begin();
+  return {*next++, *next++, *next++, *next++, *next++, {next, values.end()}};
+}
+
+Holes::Holes(const Measures& m) : m_(m), logic_(m.logic) {
+  find_tests();
+  find_interface();
+  prove_filling();
+}
+
+/// A context knows how many nodes it has, so it need not expect a number of them. Tests of such a number are left to the end.
+void Holes::find_tests() {
+  Subject& subject = m_.subject;
+  const Scope scope(subject.facts);
+  subject.facts.add(m_.is_valid(m_.own));
+  Rewriter by_count(logic_);
+  Exprs changing{m_.own[kCount]};
+  for (std::size_t k = 0; k < m_.keys.size(); ++k) {
+    if (m_.keys[k].kind != Key::Kind::result || !m_.own[k].is_int() ||
+        !subject.proves(m_.own[k] == m_.own[kCount]))
+      continue;
+    counters_.push_back(k);
+    changing.push_back(m_.own[k]);
+    for (const Measure& child : m_.below) by_count.put(child[k], child[kCount]);
+  }
+  tests_ = by_count(m_.tests);
+  for (const Subject::Own& own : subject.own)
+    if (subject.is_written(*own.field)) changing.push_back(own.at_entry);
+  for (const Expr& test : m_.root_tests)
+    if (!mentions(logic_, test, changing) && !subject.proves(test)) root_tests_.push_back(test);
+}
+
+bool Holes::is_placing(std::size_t key) const {
+  return key == m_.parent || (m_.order && (key == m_.order->least || key == m_.order->greatest));
+}
+
+bool Holes::places(const Expr& test, const Measure& formals) const {
+  Exprs placing;
+  for (std::size_t k = 0; k < m_.keys.size(); ++k)
+    if (is_placing(k)) placing.push_back(formals[k]);
+  return mentions(logic_, test, placing);
+}
+
+void Holes::find_interface() {
+  const auto add = [&](const Expr& term, const Measure& formals) {
+    for (const Expr& variable : variables_of(logic_, term))
+      for (std::size_t k = 0; k < m_.keys.size(); ++k)
+        if (is(variable, formals[k]) && !is_placing(k) && (k != kSelf || !places(term, formals)) &&
+            std::ranges::count(interface_, k) == 0)
+          interface_.push_back(k);
+  };
+  for (const Expr& test : root_tests_) add(test, m_.own);
+  for (const Measure& child : m_.below)
+    for (const Expr& test : tests_) add(test, child);
+  for (std::size_t i = 0; i < interface_.size(); ++i)
+    for (const Measure& child : m_.below) add(m_.definitions[interface_[i]], child);
+}
+
+Context Holes::unknown(const Fresh& fresh) const {
+  const Expr number = logic_.number(0);
+  Context c{fresh(logic_.null), fresh(number), fresh(number),
+            fresh(number),      fresh(number), m_.of_null};
+  for (const std::size_t k : interface_) c.expected[k] = fresh(m_.own[k]);
+  return c;
+}
+
+Context Holes::empty(const Measure& expected) const {
+  Context c{logic_.null,      logic_.number(0), logic_.number(0),
+            logic_.number(0), logic_.number(0), expected};
+  if (!m_.order) return c;
+  const Field* in_object = logic_.field_of(m_.order->rank);
+  const bool is_long =
+      (in_object != nullptr ? in_object->type : m_.keys[m_.order->field].type).kind ==
+      syntax::Type::Kind::long_integer;
+  const guard::IntRange range =
+      guard::range_of(is_long ? guard::NumberType::int64 : guard::NumberType::int32);
+  c.low = logic_.number(range.least);
+  c.high = logic_.number(range.greatest);
+  return c;
+}
+
+Context Holes::below(const Context& outer, const Top& node, std::size_t link) const {
+  Context c{node.fields[kSelf], outer.low,       outer.high,
+            outer.nodes + 1,    outer.depth + 1, node.children[link]};
+  for (std::size_t other = 0; other < node.children.size(); ++other)
+    if (other != link) c.nodes = c.nodes + node.children[other][kCount];
+  if (!m_.order) return c;
+  const Expr rank = *m_.rank_of(node.fields[m_.order->field]);
+  const int gap = m_.order->is_strict ? 1 : 0;
+  if (!mentions(logic_, m_.definitions[m_.order->least], {m_.below[link][m_.order->least]}))
+    c.low = rank + gap;
+  if (!mentions(logic_, m_.definitions[m_.order->greatest], {m_.below[link][m_.order->greatest]}))
+    c.high = rank - gap;
+  return c;
+}
+
+Measure Holes::widest(const Context& c) const {
+  Measure tree = c.expected;
+  tree[kSelf] = logic_.printed;
+  if (m_.parent) tree[*m_.parent] = c.up;
+  if (!m_.order) return tree;
+  tree[m_.order->least] = c.low;
+  tree[m_.order->greatest] = c.high;
+  return tree;
+}
+
+Expr Holes::is_typed(const Context& c) const {
+  return logic_.all({c.nodes >= 0, c.depth >= 0, logic_.printed != logic_.null});
+}
+
+Expr Holes::has_interface(const Measure& tree, const Context& c) const {
+  Exprs parts;
+  for (const std::size_t k : interface_)
+    parts.push_back(logic_.is_reference(tree[k]) && m_.keys[k].field == nullptr
+                        ? logic_.same(logic_.same(tree[k], logic_.null),
+                                      logic_.same(c.expected[k], logic_.null))
+                        : logic_.same(tree[k], c.expected[k]));
+  return logic_.all(parts);
+}
+
+Expr Holes::has_parent(const Measure& tree, const Expr& parent) const {
+  return m_.parent ? logic_.either(m_.is_null(tree), logic_.same(tree[*m_.parent], parent))
+                   : logic_.yes;
+}
+
+Expr Holes::fits(const Measure& tree, const Context& c) const {
+  const Expr is_within =
+      m_.order ? Expr(c.low <= tree[m_.order->least] && tree[m_.order->greatest] <= c.high)
+               : logic_.yes;
+  return logic_.all(
+      {has_interface(tree, c), has_parent(tree, c.up), logic_.either(m_.is_null(tree), is_within)});
+}
+
+Expr Holes::is_empty(const Context& c) const {
+  Exprs parts{logic_.same(c.up, logic_.null), logic_.same(c.nodes, logic_.number(0)),
+              logic_.same(c.depth, logic_.number(0))};
+  for (const Expr& test : root_tests_)
+    parts.push_back(m_.at(test, places(test, m_.own) ? widest(c) : c.expected));
+  return logic_.all(parts);
+}
+
+Expr Holes::is_below(const Context& inner, const Context& outer, Top node, std::size_t link) const {
+  node.children[link] = inner.expected;
+  const Context wide = below(outer, node, link);
+  Exprs parts{
+      logic_.negated(m_.is_null(node.fields)), logic_.same(inner.up, wide.up),
+      logic_.same(inner.nodes, wide.nodes),    logic_.same(inner.depth, wide.depth),
+      has_parent(node.fields, outer.up),       has_interface(m_.folded(node).measure, outer)};
+  Rewriter as_expected = m_.at(node);
+  node.children[link] = widest(inner);
+  Rewriter at_widest = m_.at(node);
+  for (const Expr& test : tests_)
+    parts.push_back(places(test, m_.below[link]) ? at_widest(test) : as_expected(test));
+  if (const auto& order = m_.order)
+    parts.insert(parts.end(),
+                 {outer.low <= at_widest(m_.definitions[order->least]),
+                  at_widest(m_.definitions[order->greatest]) <= outer.high,
+                  outer.low <= at_widest(order->rank), at_widest(order->rank) <= outer.high});
+  return logic_.all(parts);
+}
+
+void Holes::prove_filling() const {
+  Subject& subject = m_.subject;
+  const Fresh fresh = [&](const Expr& like) { return logic_.fresh(like.get_sort()); };
+  const Context inner = unknown(fresh), outer = unknown(fresh);
+  const Top node = m_.level();
+  const Folded whole = m_.folded(node);
+  const Scope scope(subject.facts);
+  subject.facts.add(
+      logic_.all({is_typed(inner), is_typed(outer), m_.is_typed(m_.own, Measures::Part::root)}));
+  for (const Measure& child : m_.below) subject.facts.add(m_.is_valid(child));
+  bool holds = subject.proves(passes_root_tests(m_.below[0]),
+                              logic_.both(is_empty(inner), fits(m_.below[0], inner)));
+  for (std::size_t link = 0; holds && link < m_.below.size(); ++link)
+    holds = subject.proves(
+        logic_.both(logic_.all(whole.tests), fits(whole.measure, outer)),
+        logic_.both(is_below(inner, outer, node, link), fits(m_.below[link], inner)));
+  if (!holds)
+    refuse("a loop changes the tree, and the invariant's tests cannot be split at its cursor");
+}
+
+}  // namespace heapsum::unfold::trees

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// Rule trees/learn: solves the clauses with lemmas of a few atoms. This is Houdini [flanagan01], with its guesses made on demand.
+//
+// Where the solver finds a path that fails or that breaks a lemma, the learner looks for a short lemma that excludes a point on
+// which the path relies, and that holds at all points reached so far. If there is none, the end of the path counts as reached, and
+// the lemmas that it breaks are dropped. Nothing here is trusted.
+#pragma once
+
+#include "summaries/learn/atoms.hpp"
+
+namespace heapsum::unfold::trees {
+
+/// For each predicate, the lemmas that the proof uses, about its formals.
+using Solution = std::vector<Exprs>;
+
+/// Fails with an obligation that no lemmas of this width were found to exclude.
+Result<Solution, Clause::Obligation> learned(Subject& subject, const std::vector<Clause>& clauses,
+                                             const Predicates& predicates,
+                                             const std::vector<Atoms>& atoms, std::size_t width);
+
+/// Returns the formulas for the arguments of a use.
+Exprs instances(const Exprs& formulas, const Predicate& predicate, const Use& use);
+
+}  // namespace heapsum::unfold::trees

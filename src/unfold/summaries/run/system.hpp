@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// The clauses of a method. They have a solution only if it cannot fail, ends, and keeps the invariant.
+#pragma once
+
+#include "summaries/heap/holes.hpp"
+#include "summaries/run/clauses.hpp"
+
+namespace heapsum::unfold::trees {
+
+/// How a recursion or a loop takes its arguments. A run that needs more raises a role, and all runs start again.
+struct Signature {
+  enum class Role : std::uint8_t {
+    holder,  // the receiver of the entry
+    value,   // a number, or a reference that is only compared and stored
+    node,    // its fields are used, but not its links
+    tree
+  };
+
+  Code code;
+  std::vector<Role> roles{};
+  std::vector<std::size_t> own{};  // the fields of the holder that it uses
+  bool changes_tree = false, reads_parent = false, may_throw = false;
+  std::optional<std::size_t> cursor{};  // of a loop that takes the whole tree
+};
+
+/// What the runs have found out about the code. It does not depend on the lemmas of the measures.
+struct Outline {
+  std::map<RecursionId, Signature> signatures{};
+  Predicates predicates{};
+};
+
+struct System {
+  std::vector<Clause> clauses{};
+  std::optional<Holes> holes{};
+};
+
+System clauses_of_method(const Measures& m, Outline& outline);
+
+}  // namespace heapsum::unfold::trees

@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "summaries/subject.hpp"
+
+#include <algorithm>
+
+#include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/keeping.hpp>
+#include <heapsum/syntax/reach.hpp>
+
+#include "invariant/level.hpp"
+#include "invariant/recursions.hpp"
+
+namespace heapsum::unfold::trees {
+namespace {
+
+using syntax::ExprId;
+using syntax::MethodId;
+
+template <typename... Kinds>
+bool is_one_of(const syntax::Node& node) {
+  return (std::holds_alternative<Kinds>(node) || ...);
+}
+
+/// The proof runs only the call of the method. So the wrappers around it must be unable to fail, to loop, or to change an object.
+void refuse_other_code(const Subject& s, ExprId e, ExprId call) {
+  using namespace syntax;
+  const Program& program = s.program;
+  if (e == call || std::ranges::count(program.assumptions, e) > 0 || is_kept(program, e) ||
+      s.task.plan.roles.initializations.contains(e))
+    return;
+  const Node& node = program[e].node;
+  const auto* invoke = std::get_if<Invoke>(&node);
+  const auto* write = std::get_if<WriteField>(&node);
+  const auto* read = std::get_if<ReadField>(&node);
+  const auto* holder =
+      read != nullptr ? std::get_if<syntax::Variable>(&program[read->object].node) : nullptr;
+  if (invoke != nullptr && program[invoke->target].role == Method::Role::wrapper)
+    refuse_other_code(s, program[invoke->target].body, call);
+  else if (!is_one_of<syntax::Variable, Null, Boolean, Integer, Decimal, Begin, Let, Equal, And>(
+               node) &&
+           e != program.keeping.attempt && (holder == nullptr || holder->name != "this") &&
+           (write == nullptr || !write->of_class ||
+            !s.task.plan.roles.initialized.contains(write->slot)))
+    refuse("the method has a contract, or other code runs around it");
+  for (const ExprId part : children(node)) refuse_other_code(s, part, call);
+}
+
+/// The evaluator skips the operand of a throw. So it must only build the exception, from variables and fields of the receiver.
+bool only_builds_exception(const syntax::Program& program, ExprId at) {
+  using namespace syntax;
+  const ExprId operand = std::get<Throw>(program[at].node).value;
+  const auto is_of_exception = [&](MethodId m) {
+    return program[m].is_library || (program[m].role == Method::Role::constructor &&
+                                     program[operand].type.of == program[m].owner);
+  };
+  std::vector<ExprId> code = subexpressions(program, operand);
+  for (const MethodId m : reached_methods(program, operand)) {
+    if (!is_of_exception(m)) return false;
+    if (!program[m].is_library)
+      std::ranges::copy(subexpressions(program, program[m].body), std::back_inserter(code));
+  }
+  return std::ranges::all_of(code, [&](ExprId e) {
+    const Node& node = program[e].node;
+    const auto* read = std::get_if<ReadField>(&node);
+    const auto* holder =
+        read != nullptr ? std::get_if<syntax::Variable>(&program[read->object].node) : nullptr;
+    const auto* write = std::get_if<WriteField>(&node);
+    const bool is_in_operand = std::ranges::count(subexpressions(program, operand), e) > 0;
+    return is_one_of<syntax::Variable, Null, Boolean, Integer, Text, New, Begin, Let, Invoke,
+                     Convert>(node) ||
+           (holder != nullptr && holder->name == "this") ||
+           (write != nullptr &&
+            (is_in_operand ? write->field.ends_with('!') : write->variable == "this"));
+  });
+}
+
+bool is_same_recursion(const Recursion& a, const Recursion& b) {
+  return a.method == b.method && a.loop.has_value() == b.loop.has_value() &&
+         (!a.loop || a.loop->head == b.loop->head);
+}
+
+}  // namespace
+
+void refuse(std::string reason, std::optional<ExprId> where) {
+  throw Unproved{Unproved::Kind::misfit, std::move(reason), where};
+}
+
+Subject::Subject(TreeTask of, const Limits& limits, Costs& costs)
+    : task(std::move(of)),
+      program(task.program),
+      passes(task.plan.recursions.size()),
+      logic(program, task.plan),
+      facts(logic, limits, costs),
+      keeps(syntax::keeps_invariants(program)) {
+  std::erase_if(task.refusals, [&](const auto& refusal) {
+    return !only_builds_exception(program, refusal.first);
+  });
+  find_method();
+  find_tree();
+  find_own_fields();
+  std::vector<Recursion>& all = task.plan.recursions;
+  for (Recursion& r : recursions_under(program, task.plan.roles, method))
+    if (std::ranges::none_of(all,
+                             [&](const Recursion& known) { return is_same_recursion(known, r); }))
+      all.push_back(std::move(r));
+}
+
+void Subject::find_method() {
+  if (keeps && program.keeping.assertions.size() != program.assumptions.size())
+    refuse("the invariant is also asserted of the result");
+  const ExprId at = keeps ? syntax::kept_call(program) : program.after_assuming.value();
+  refuse_other_code(*this, program[program.entry].body, at);
+  const auto& call = std::get<syntax::Invoke>(program[at].node);
+  method = call.of_class ? call.target
+                         : syntax::implementation(program, program.entry_owner, call.target);
+  code = code_of({program[method].body});
+  arguments.push_back(call.of_class ? logic.null : logic.self);
+  for (const syntax::Parameter& p : program[method].parameters) {
+    arguments.push_back(logic.fresh(p.type.resolved));
+    facts.add(logic.is_input(arguments.back(), p.type.resolved));
+  }
+}
+
+void Subject::find_tree() {
+  if (task.plan.links.empty()) refuse("the invariant follows no link");
+  for (const auto& [owner, slot] : task.plan.links) links.push_back(&logic.field(owner, slot));
+  const syntax::Type type = links[0]->type;
+  if (logic.subclasses(type.of).size() != 1 ||
+      std::ranges::any_of(links, [&](const Field* f) { return f->type != type; }))
+    refuse("the nodes have several classes");
+  node = logic.subclasses(type.of)[0];
+  if (program.has_this() && syntax::is_subclass(program, program.entry_owner, type.of))
+    refuse("the receiver is a node itself");
+  Level entry{arguments};
+  assume_invariants(logic, recording(logic, entry), arguments);
+  for (const Level::Call& call : entry.calls) {
+    Expr start = root_of(logic, call);
+    while (logic.field_of(start) != nullptr && !is_holder(start.arg(0))) start = start.arg(0);
+    const Field* f = logic.field_of(start);
+    if (f == nullptr || !is_node(f->type) || (root != nullptr && root != f))
+      refuse("the invariant does not start at one root field");
+    root = f;
+  }
+  if (root == nullptr) refuse("the invariant follows no link");
+}
+
+void Subject::find_own_fields() {
+  const Code of_invariant = code_of(program.assumptions);
+  std::vector<syntax::ClassId> holders;
+  if (program.has_this()) holders.push_back(program.entry_owner);
+  if (program.statics) holders.push_back(*program.statics);
+  for (const syntax::ClassId of : holders)
+    for (std::size_t i = 0; i < program[of].fields.size(); ++i) {
+      const syntax::Field& declared = program[of].fields[i];
+      if (declared.is_gap() || declared.is_ghost || declared.type.resolved.is_floating() ||
+          (of == program.statics && task.plan.roles.initialized.contains(syntax::FieldSlot(i))))
+        continue;
+      const Field& f = logic.field(of, syntax::FieldSlot(i));
+      if (&f == root ||
+          !(code.reads.contains(plain_name(f)) || of_invariant.reads.contains(plain_name(f))))
+        continue;
+      own.push_back({&f, logic.fresh(f.type)});
+      facts.add(logic.is_input(own.back().at_entry, f.type));
+    }
+}
+
+Code Subject::code_of(const std::vector<ExprId>& bodies) const {
+  const syntax::Roles& roles = task.plan.roles;
+  Code found;
+  for (std::vector<ExprId> open = bodies; !open.empty();) {
+    const ExprId body = open.back();
+    open.pop_back();
+    for (const ExprId e : parts_of(program, roles, body)) found.parts.insert(e);
+    for (const MethodId m : methods_called_in(program, roles, body))
+      if (found.methods.insert(m).second) open.push_back(program[m].body);
+  }
+  syntax::FieldUse use = syntax::field_use(program, {found.parts.begin(), found.parts.end()});
+  found.reads = std::move(use.reads);
+  found.writes = std::move(use.writes);
+  return found;
+}
+
+bool Subject::is_node(syntax::Type type) const {
+  return type.kind == syntax::Type::Kind::object &&
+         syntax::is_subclass(program, type.of, links[0]->type.of);
+}
+
+bool Subject::is_of_node(const Field& f) const {
+  return syntax::is_subclass(program, node, f.owner);
+}
+
+bool Subject::is_of_holder(const Field& f) const {
+  return f.owner == program.statics ||
+         (program.has_this() && syntax::is_subclass(program, program.entry_owner, f.owner));
+}
+
+std::optional<std::size_t> Subject::link_number(const Field& f) const {
+  const auto at = std::ranges::find(links, &f);
+  return at == links.end() ? std::nullopt
+                           : std::optional(static_cast<std::size_t>(at - links.begin()));
+}
+
+std::optional<std::size_t> Subject::own_number(const Field& f) const {
+  const auto at = std::ranges::find(own, &f, &Own::field);
+  return at == own.end() ? std::nullopt : std::optional(static_cast<std::size_t>(at - own.begin()));
+}
+
+std::string Subject::plain_name(const Field& f) const {
+  const std::string& name = syntax::field(program, f.owner, f.slot).name;
+  return f.owner == program.statics ? name.substr(name.rfind('.') + 1) : name;
+}
+
+Expr Subject::is_box(const Expr& value) {
+  Exprs cases;
+  for (const auto& [boxer, slot] : task.plan.roles.boxers)
+    cases.push_back(logic.has_tag(value, program[boxer].owner, guard::Kind::Origin::allocated));
+  return logic.any(cases);
+}
+
+Expr Subject::is_typed(const Expr& value, syntax::Type type) {
+  if (type.is_number()) return logic.is_input(value, type);
+  if (type.kind != syntax::Type::Kind::object || is_node(type)) return logic.yes;
+  return logic.either(logic.is_input(value, type),
+                      logic.both(is_box(value), logic.has_type(value, type)));
+}
+
+Answer Subject::check(const Exprs& assumptions) {
+  const Answer answer = facts.check(assumptions);
+  if (answer == Answer::unknown && facts.is_stopped())
+    throw Unproved{Unproved::Kind::limit, "it reached its limit"};
+  return answer;
+}
+
+bool Subject::proves(const Expr& claim, const Expr& given) {
+  const Expr breach = logic.both(given, logic.negated(claim));
+  return is(breach, logic.no) || check({breach}) == Answer::unsat;
+}
+
+}  // namespace heapsum::unfold::trees
