@@ -33,8 +33,11 @@ ClassId error_class(const syntax::Program& program, OutcomeKind kind) {
 
 void decide_class(const Step& s, Config& c, const Reference& r, syntax::ExprId at,
                   const std::function<void(Config&, ClassId)>& then) {
-  const std::vector<Side> all = s.policy.tests->sides(
-      s, c, r, [](ClassId of) { return static_cast<std::uint32_t>(of.index()); });
+  if (s.traces != nullptr)
+    return deferred::decide_class(s, c, at, r.location(),
+                                  [&](Config& one, std::uint32_t of) { then(one, ClassId(of)); });
+  const std::vector<Side> all =
+      sides(s, c, r, [](ClassId of) { return static_cast<std::uint32_t>(of.index()); });
   split(s, c, r, all, {.kind = Event::Kind::uncaught, .where = at},
         [&](Config& one, const Side& side) { then(one, ClassId(side.worth)); });
 }

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "functions/functions.hpp"
-#include "policies/policy.hpp"
 
 namespace heapsum::semantics {
 
@@ -41,10 +40,6 @@ std::vector<Side> sides(const Step& s, const Config& c, const Reference& r,
 
 void split(const Step& s, Config& c, const Reference& r, const std::vector<Side>& all, Event event,
            const std::function<void(Config&, const Side&)>& then) {
-  if (c.is_deferred() && all.size() > 1) {
-    event.left = r;
-    return deferred::split(s, c, all, std::move(event), then);
-  }
   const auto taken = [&](Config& one, const Side& side, Event told) {
     told.target = side.worth;
     told.result = true;

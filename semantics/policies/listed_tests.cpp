@@ -31,9 +31,6 @@ const ReferenceTests kListedTests{
     .instance = [](const Step& s, Config& c, const Reference& r,
                    ClassId of) { return instance_guard(s, c, r, of); },
     .fits = passes_cast,
-    .sides =
-        [](const Step& s, Config& c, const Reference& r,
-           const std::function<std::uint32_t(ClassId)>& worth) { return sides(s, c, r, worth); },
     .storable = may_be_stored,
     .length = [](const Step& s, Config& c, const Reference& r) { return length_of(s, c, r); },
     .peek = field_if_certain};

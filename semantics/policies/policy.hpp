@@ -20,8 +20,6 @@ struct ReferenceTests {
   Formula (*instance)(const Step&, Config&, const Reference& r, ClassId of);
   /// r is null or an instance.
   Formula (*fits)(const Step&, Config&, const Reference& r, ClassId of);
-  std::vector<Side> (*sides)(const Step&, Config&, const Reference& r,
-                             const std::function<std::uint32_t(ClassId)>& worth);
   /// v is null, or an object that the array may hold.
   Formula (*storable)(const Step&, Config&, const Reference& array, const Reference& v);
   NumberTerm (*length)(const Step&, Config&, const Reference& array);
@@ -154,8 +152,14 @@ bool recheck(const Step&, Config&, const ArgumentOf&, MethodId);
 extern const ReferenceTests kTests;
 /// Starts the trace of an initial state that has its given objects.
 void begin(const Step&, Config&);
-void split(const Step&, Config&, const std::vector<Side>&, Event,
-           const std::function<void(Config&, const Side&)>&);
+/// The decisions on the class of a reference that is not null, in classify.cpp. `then` gets each state with what its class is worth.
+using Classified = std::function<void(Config&, std::uint32_t worth)>;
+void dispatch(const Step&, Config&, syntax::ExprId at, Location receiver, const Classified& then);
+void decide_class(const Step&, Config&, syntax::ExprId at, Location thrown, const Classified& then);
+/// Returns the method that the call runs on every input within the bounds, if the oracle sees that at once.
+std::optional<MethodId> only_callee(const Step&, Config&, Location receiver, MethodId declared);
+/// Makes the null check and the dispatch of such a call, as their rules do.
+void take_only_callee(const Step&, Config&, syntax::ExprId at, Location receiver, MethodId m);
 /// Returns true, and appends the values, if t is a read that meets a write on every input of the path.
 bool add_written_cases(const Step&, Config&, NumberTerm t, std::vector<NumberTerm>& cases);
 }  // namespace deferred

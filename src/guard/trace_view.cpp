@@ -4,8 +4,30 @@
 #include <algorithm>
 
 #include <heapsum/base/match.hpp>
+#include <heapsum/base/spare_blocks.hpp>
 
 namespace heapsum::guard {
+namespace {
+
+/// Allocates one object at a time.
+template <typename T>
+struct SpareAllocator {
+  using value_type = T;
+
+  SpareAllocator() = default;
+  template <typename Other>
+  explicit SpareAllocator(SpareAllocator<Other> /*other*/) {}
+  T* allocate(std::size_t /*one*/) { return static_cast<T*>(SpareBlocks<sizeof(T)>::take()); }
+  void deallocate(T* block, std::size_t /*one*/) { SpareBlocks<sizeof(T)>::give(block); }
+  bool operator==(const SpareAllocator&) const = default;
+};
+
+}  // namespace
+
+std::shared_ptr<TraceLink> linked(Entry&& entry, std::shared_ptr<TraceLink> before) {
+  return std::allocate_shared<TraceLink>(SpareAllocator<TraceLink>(), std::move(entry),
+                                         std::move(before));
+}
 
 TraceLink::~TraceLink() {
   while (before.use_count() == 1) {
@@ -16,7 +38,7 @@ TraceLink::~TraceLink() {
 
 void TraceView::append(Trace& trace, Entry entry) {
   follow(trace);
-  trace.newest = newest_ = std::make_shared<TraceLink>(std::move(entry), std::move(newest_));
+  trace.newest = newest_ = linked(std::move(entry), std::move(newest_));
   push(*newest_);
 }
 
@@ -33,6 +55,15 @@ void TraceView::move_to(const Trace& trace) {
 TraceView::Log& TraceView::log(FieldId field) {
   if (field >= logs_.size()) logs_.resize(field + 1);
   return logs_[field];
+}
+
+const TraceView::Read* TraceView::last_read(FieldId field, TermId base) const {
+  for (ReadId at = of_term[base].last_read; at.field != kAbsent;) {
+    const Read& read = logs_[at.field].reads[at.index];
+    if (at.field == field) return &read;
+    at = read.before_of_base;
+  }
+  return nullptr;
 }
 
 const Symbol* TraceView::symbol_at(NodeRef n) const {
@@ -94,7 +125,9 @@ TraceView::Change& TraceView::add_change(Change::Form form, Fact fact) {
 
 void TraceView::add_read(const Place& place, const Content& value) {
   Log& of_field = log(place.access->field);
-  of_field.reads.push_back({place, value, term_count(), static_cast<WriteId>(writes.size())});
+  const ReadId id{place.access->field, static_cast<std::uint32_t>(of_field.reads.size())};
+  of_field.reads.push_back({place, value, term_count(), static_cast<WriteId>(writes.size()),
+                            std::exchange(of_term[place.base].last_read, id)});
   if (of_field.last() <= place.after) return;
   Change& miss = add_change(Change::Form::miss, {.a = place.base});
   miss.from = of_field.last();
@@ -169,7 +202,7 @@ void TraceView::pop() {
             },
             [&](const Symbol& s) {
               symbols_like(s).pop_back();
-              if (s.form == Symbol::Form::read) logs_[s.place.access->field].reads.pop_back();
+              if (s.form == Symbol::Form::read) remove_read(s.place);
             },
             [](const Literal&) {}, [](const Fact&) {}, [](const Element&) {}, [](const Call&) {}},
       links.back()->entry);
@@ -177,9 +210,15 @@ void TraceView::pop() {
   sizes_.pop_back();
 }
 
+void TraceView::remove_read(const Place& place) {
+  std::vector<Read>& reads = logs_[place.access->field].reads;
+  of_term[place.base].last_read = reads.back().before_of_base;
+  reads.pop_back();
+}
+
 void TraceView::remove_term() {
   const Term& t = terms.back();
-  if (t.form == Term::Form::read) logs_[t.place.access->field].reads.pop_back();
+  if (t.form == Term::Form::read) remove_read(t.place);
   if (t.form == Term::Form::object) by_label_[t.label] = kAbsent;
   terms.pop_back();
   of_term.pop_back();

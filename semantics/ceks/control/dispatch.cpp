@@ -24,7 +24,14 @@ MethodId lookup(const Step& s, ClassId of, MethodId declared) {
 //   to     ⟨L[r′ ↦ those (φ0, l)] R φ′ η v (r′ @ M v … * → k)⟩
 void dispatch(const Step& s, Config& c, ExprId at, const Reference& r, MethodId declared,
               const std::function<void(Config&, const Reference&, MethodId)>& then) {
-  const std::vector<Side> all = s.policy.tests->sides(s, c, r, [&](ClassId of) {
+  if (s.traces != nullptr) {
+    const auto runs = [&](Config& one, std::uint32_t m) {
+      s.fired(RuleId::ceks_dispatch, one);
+      then(one, Reference(r.location()), MethodId(m));
+    };
+    return deferred::dispatch(s, c, at, r.location(), std::cref(runs));
+  }
+  const std::vector<Side> all = sides(s, c, r, [&](ClassId of) {
     return static_cast<std::uint32_t>(lookup(s, of, declared).index());
   });
   const Event event{.kind = Event::Kind::dispatch, .where = at};

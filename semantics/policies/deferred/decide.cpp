@@ -67,24 +67,4 @@ Step::Decided Step::decide_on_trace(Config& c, Formula f, Event event) const {
   return decided;
 }
 
-void deferred::split(const Step& s, Config& c, const std::vector<Side>& all, Event event,
-                     const std::function<void(Config&, const Side&)>& then) {
-  const Config before = c;
-  bool is_first = true;
-  for (const Side& side : all) {
-    Config one = before;
-    event.target = side.worth;
-    if (!s.decide_on_trace(one, side.guard, event).side) continue;
-    const std::size_t place = s.forks.size();
-    then(one, side);
-    if (std::exchange(is_first, false)) {
-      c = std::move(one);
-    } else {
-      s.fork(std::move(one), place);
-    }
-  }
-  if (is_first && s.traces->may_refute_late()) c.unsure = guard::yes();
-  if (is_first) contradicts(c, event.where);
-}
-
 }  // namespace heapsum::semantics

@@ -63,7 +63,7 @@ void begin(const Step& s, Config& c) {
 }
 
 guard::Content Store::next_symbol(syntax::Type type) {
-  if (!type.is_number()) return s_.terms.symbol(guard::BoolSymbol(view_.bools.size()));
+  if (!type.is_number()) return next_bool();
   return s_.terms.symbol(guard::NumberSymbol(view_.numbers.size()), number_type(type.kind));
 }
 

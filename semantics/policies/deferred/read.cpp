@@ -41,10 +41,7 @@ guard::Place Store::place(Location base, FieldSlot f) {
 }
 
 const guard::TraceView::Read* Store::last_read(const guard::Place& at) {
-  const auto& reads = view_.log(at.access->field).reads;
-  for (auto read = reads.rbegin(); read != reads.rend() && read->terms_before > at.base; ++read)
-    if (oracle_.representative(c_.trace, read->place.base) == at.base) return &*read;
-  return nullptr;
+  return oracle_.last_read(c_.trace, at.base, at.access->field);
 }
 
 std::optional<Value> Store::known_at(const guard::Place& at) {

@@ -15,6 +15,10 @@ using guard::KindSet;
 using guard::TermId;
 using guard::WriteId;
 
+/// Divides the kinds by what their classes are worth.
+guard::Signature::Partition partition(const Step& s, KindSet kinds,
+                                      const std::function<std::uint32_t(ClassId)>& worth);
+
 /// It is valid until the oracle is asked about another state.
 class Store {
  public:
@@ -42,6 +46,9 @@ class Store {
   std::optional<bool> known_same(Location a, Location b);
   Formula same(Location a, Location b);
   Formula among(Location l, const std::function<bool(const guard::Kind&)>& test);
+  Formula atom(Fact fact);
+  /// Returns the symbol that the next atom gets.
+  Formula next_bool() { return s_.terms.symbol(guard::BoolSymbol(view_.bools.size())); }
 
   // Fields, in read.cpp and write.cpp. The base is not null, or is a select that makes the access conditional.
 
@@ -68,7 +75,6 @@ class Store {
   void initialise();
 
  private:
-  Formula atom(Fact fact);
   const guard::Access& access(TermId base, FieldSlot f);
   bool may_be_same(TermId a, TermId b);
   const guard::TraceView::Read* last_read(const guard::Place& at);

@@ -54,7 +54,7 @@ Location Store::either(Formula when, Location a, Location b) {
 }
 
 Formula Store::atom(Fact fact) {
-  const Formula symbol = s_.terms.symbol(guard::BoolSymbol(view_.bools.size()));
+  const Formula symbol = next_bool();
   append(guard::Symbol{.form = guard::Symbol::Form::atom, .value = symbol, .fact = fact});
   return symbol;
 }

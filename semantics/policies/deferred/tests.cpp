@@ -26,26 +26,20 @@ Formula fits(const Step& s, Config& c, const Reference& r, ClassId of) {
   });
 }
 
-std::vector<Side> sides(const Step& s, Config& c, const Reference& r,
-                        const std::function<std::uint32_t(ClassId)>& worth) {
-  Store store(s, c);
-  std::set<std::uint32_t> worths;
-  for (const guard::Kind& kind : s.traces->view().signature.kinds[store.kinds(r.location())])
-    worths.insert(worth(ClassId(kind.of)));
-  std::vector<Side> all;
-  all.reserve(worths.size());
-  for (const std::uint32_t one : worths)
-    all.push_back({one, r.set(), store.among(r.location(), [&](const guard::Kind& kind) {
-                     return worth(ClassId(kind.of)) == one;
-                   })});
-  return all;
-}
-
 Formula storable(const Step& s, Config& c, const Reference& array, const Reference& v) {
+  Store store(s, c);
+  const auto element = [&](ClassId of) { return syntax::element_type(s.program, of).of.value; };
+  const std::vector<std::uint32_t> elements =
+      partition(s, store.kinds(array.location()), element).worths;
+  std::vector<Formula> guards;
+  guards.reserve(elements.size());
+  for (const std::uint32_t one : elements)
+    guards.push_back(store.among(array.location(), [&](const guard::Kind& kind) {
+      return element(ClassId(kind.of)) == one;
+    }));
   Formula all = guard::yes();
-  for (const Side& side :
-       sides(s, c, array, [&](ClassId of) { return syntax::element_type(s.program, of).of.value; }))
-    all = s.terms.both(all, s.terms.implies(side.guard, fits(s, c, v, ClassId(side.worth))));
+  for (std::size_t i = 0; i < elements.size(); ++i)
+    all = s.terms.both(all, s.terms.implies(guards[i], fits(s, c, v, ClassId(elements[i]))));
   return all;
 }
 
@@ -66,7 +60,6 @@ Value peek(const Step& s, const Config& c, const Reference& r, FieldSlot f) {
 const ReferenceTests kTests{.same = same,
                             .instance = instance,
                             .fits = fits,
-                            .sides = sides,
                             .storable = storable,
                             .length = length,
                             .peek = peek};

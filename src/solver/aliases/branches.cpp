@@ -3,7 +3,21 @@
 
 #include <algorithm>
 
+#include "aliases/fresh_chain.hpp"
+
 namespace heapsum::solver::aliases {
+namespace {
+
+/// True if one guard negates the other, or if they give one integer different values.
+bool exclude_each_other(const guard::Terms& terms, Formula a, Formula b) {
+  if (a == !b) return true;
+  if (a == b || a.negated() || b.negated()) return false;
+  const guard::FormulaNode x = terms.node(a), y = terms.node(b);
+  return x.kind == guard::FormulaKind::equal && y.kind == x.kind && x.right == y.right &&
+         x.left.is_literal() && y.left.is_literal() && !x.left.is_float() && x.left != y.left;
+}
+
+}  // namespace
 
 Why Branches::list(const Split& split, std::vector<Branch>& branches) const {
   using enum Split::Kind;
@@ -13,10 +27,7 @@ Why Branches::list(const Split& split, std::vector<Branch>& branches) const {
     case read_over_write: why |= list_writes(split, branches); break;
     case alias: why |= list_aliases(split, branches); break;
     case depth: return why | list_aliases(split, branches);  // a later term can be deeper
-    case select:
-      for (Branch one = 0; one < ws_.view.terms[split.term].cases->size(); ++one)
-        branches.push_back(one);
-      break;
+    case select: why |= list_cases(split.term, branches); break;
     case atom: branches.insert(branches.end(), {1, 0}); break;
     case implied: branches.push_back(1); break;
     case none:
@@ -72,6 +83,29 @@ bool Branches::cannot_meet(const Split& split, WriteId w, Why& why) const {
                                              ws_.why[split.cause].position));
 }
 
+/// An access at a symbolic index makes a select for each element, so the case of one mostly decides its neighbours. Each other case
+/// would cost a check of the numbers.
+Why Branches::list_cases(TermId select, std::vector<Branch>& branches) const {
+  constexpr std::ptrdiff_t kNeighbours = 32;
+  const auto end = std::ranges::lower_bound(ws_.view.selects, select),
+             begin = end - std::min(kNeighbours, end - ws_.view.selects.begin());
+  Why why = 0;
+  const auto& cases = *ws_.view.terms[select].cases;
+  for (Branch one = 0; one < cases.size(); ++one) {
+    const auto excludes = [&](TermId other) {
+      const std::uint32_t chosen = c_[other].position;
+      return chosen != kAbsent && exclude_each_other(ws_.formulas, cases[one].guard,
+                                                     (*ws_.view.terms[other].cases)[chosen].guard);
+    };
+    if (const auto other = std::find_if(begin, end, excludes); other != end) {
+      why |= ws_.why[*other].position;
+    } else {
+      branches.push_back(one);
+    }
+  }
+  return why;
+}
+
 Why Branches::list_aliases(const Split& split, std::vector<Branch>& branches) const {
   Why why = 0;
   for (TermId y = 0; y <= split.term; ++y) {
@@ -106,6 +140,8 @@ bool Branches::take(const Split& split, Branch branch, Why level) {
     case read_over_write: return meet(split, branch, level);
     case select: return c_.choose(split.term, branch, level);
     case alias:
+      if (Why why = level; is_too_deep_if_fresh(ws_, c_, branch, why)) return ws_.fail(why);
+      [[fallthrough]];
     case depth: return c_.assume({Fact::Form::is, split.term, branch}, level);
     case atom:
     case implied: return c_.assume(branch == 1 ? split.fact : ws_.view.negation(split.fact), level);

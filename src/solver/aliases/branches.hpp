@@ -27,6 +27,7 @@ class Branches {
 
  private:
   Why list_writes(const Split& split, std::vector<Branch>& branches) const;
+  Why list_cases(TermId select, std::vector<Branch>& branches) const;
   Why list_aliases(const Split& split, std::vector<Branch>& branches) const;
   bool cannot_meet(const Split& split, WriteId w, Why& why) const;
   [[nodiscard]] bool can_be_deep(TermId y, const Split& split) const;

@@ -118,6 +118,7 @@ bool Closure::unite(TermId x, TermId y, Why why) {
   ws_.work += 4;
   Node& later = nodes_.edit(y);
   ws_.set(later.parent, x);
+  if (!ws_.is_trailed() && nodes_[x].has_members == 0) nodes_.edit(x).has_members = 1;
   ws_.add(ws_.why[y].link, why);
   if (!later.has.empty()) ws_.add(nodes_.edit(x).has, later.has);
   if (!nodes_[x].lacks.includes(later.lacks)) {

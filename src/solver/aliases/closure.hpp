@@ -52,7 +52,8 @@ class Closure {
     KindSet kinds = kNoKind;
     std::uint32_t position = 0;  // open read: the next write to pass · select: its case, or kAbsent
     std::uint32_t is_fresh = 0;
-    std::uint32_t depth = 0;  // if it is fresh; valid before `followed`
+    std::uint32_t has_members = 0;  // a later term has joined its class, outside a search
+    std::uint32_t depth = 0;        // if it is fresh; valid before `followed`
     // A list of the class's initial reads, one for each field.
     TermId first_read = kNullTerm, next_read = kNullTerm;
     MarkSet has{}, lacks{};  // the marked terms in the class, and those from which it differs

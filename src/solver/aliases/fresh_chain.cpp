@@ -42,7 +42,42 @@ std::vector<TermId> all_followed_by(Workspace& ws, const Closure& c, guard::Fiel
   return by;
 }
 
+/// True if the base of the read cannot equal the older term y while the read is fresh.
+bool excludes_base(Workspace& ws, const Closure& c, TermId read, TermId y, Why& why) {
+  const guard::Place& place = ws.view.terms[read].place;
+  const TermId x = c.find(place.base);
+  why |= ws.why[y].link | ws.why[y].kinds;
+  // The representative of y is older still, and answers for it.
+  if (!c.is_representative(y) || !ws.kinds.overlap(c[y].kinds, c[x].kinds)) return true;
+  for (TermId other = c[y].first_read; other != kNullTerm; other = c[other].next_read) {
+    const guard::Place& known = ws.view.terms[other].place;
+    if (other >= read || known.access->field != place.access->field) continue;
+    c.find(known.base, why);
+    why |= ws.why[other].position;
+    return true;
+  }
+  return c.differ_in_content(y, x, why);
+}
+
 }  // namespace
+
+bool is_too_deep_if_fresh(Workspace& ws, const Closure& c, TermId t, Why& why) {
+  if (c[t].depth <= ws.view.signature.k) return false;  // a stale depth only loses this shortcut
+  for (std::uint32_t depth = 0; c[t].position == Closure::kInitial;) {
+    const Term& term = ws.view.terms[t];
+    why |= ws.why[t].position;
+    depth += term.place.access->step;
+    if (depth > ws.view.signature.k) return true;
+    if (term.form != Term::Form::read) return false;
+    const TermId x = c.find(term.place.base, why);
+    why |= ws.why[x].fresh | ws.why[x].kinds;
+    ws.work += x / 4;
+    for (TermId y = c.is_fresh(x) ? x : 0; y < x; ++y)
+      if (!excludes_base(ws, c, t, y, why)) return false;
+    t = x;
+  }
+  return false;
+}
 
 bool has_too_long_chain(Workspace& ws, const Closure& c, TermId t) {
   const std::vector<Term>& terms = ws.view.terms;

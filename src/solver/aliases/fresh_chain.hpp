@@ -5,7 +5,10 @@
 //   new value    t.f differs from all earlier values of f  ⇒  t differs from the base of each earlier read of f
 //   followed     t differs from those bases, and each earlier term is one of them  ⇒  fresh(t)
 //
-// A fresh term is a new value, so the two alternate up the chain of bases.
+// A fresh term is a new value, so the two alternate up the chain of bases. A recursion over a tree reads different fields, and
+// has a lemma that goes the same way for any field:
+//
+//   fresh base   fresh(x.f), and f was read earlier of each older class that x may join  ⇒  fresh(x)
 #pragma once
 
 #include "aliases/closure.hpp"
@@ -14,5 +17,7 @@ namespace heapsum::solver::aliases {
 
 /// True if these lemmas make a term before the read `t` fresh and deeper than k. Then the closure has no input.
 bool has_too_long_chain(Workspace& ws, const Closure& c, TermId t);
+/// True if the last lemma makes the representative t deeper than k wherever it is fresh. It then has added its reasons to `why`.
+bool is_too_deep_if_fresh(Workspace& ws, const Closure& c, TermId t, Why& why);
 
 }  // namespace heapsum::solver::aliases

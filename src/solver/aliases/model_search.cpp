@@ -2,6 +2,7 @@
 #include "aliases/model_search.hpp"
 
 #include "aliases/fresh_chain.hpp"
+#include "aliases/spare_aliases.hpp"
 
 namespace heapsum::solver::aliases {
 namespace {
@@ -80,7 +81,7 @@ Outcome ModelSearch::descend(Closure& c, const Goal& goal, Advice& advice) {
     const Split split = next_split(c, goal, advice);
     if (!split)
       return {c.checked.is_unverified != 0 ? Outcome::Form::doubtful_model : Outcome::Form::model,
-              ClosurePtr::make(c, Account{})};
+              goal.needs_model ? ClosurePtr::make(c, Account{}) : ClosurePtr{}};
     if (split.is_conflict()) {
       jump_back();
       continue;
@@ -118,6 +119,7 @@ Split ModelSearch::next_split(Closure& c, const Goal& goal, const Advice& advice
   if (split.is_conflict() || !numbers_->holds(c)) return {Split::Kind::conflict};
   if (const Split of_number = numbers_->images.newest_split(c)) return of_number;
   if (split) return split;
+  if (!goal.needs_model && has_spare_aliases(ws_, c)) return {};
   const TermId newest = ws_.view.term_count() - 1;
   const bool is_exempt = goal.beyond != Goal::Beyond::nothing && goal.term == newest;
   return Splits(ws_, c).remaining(is_exempt ? newest : newest + 1);

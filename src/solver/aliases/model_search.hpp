@@ -24,6 +24,7 @@ struct Goal {
   TermId term = kNullTerm;
   std::uint32_t k = 0;
   guard::Signature::Scope scope{};
+  bool needs_model = true;  // else the outcome only says whether there is one
 };
 
 struct Outcome {

@@ -6,6 +6,8 @@
 
 namespace heapsum::solver::aliases {
 
+constexpr std::size_t kFewCases = 4;
+
 Portfolio::Portfolio(Workspace& ws, guard::Terms& terms, const ChainOptions& options)
     : ws_(ws),
       terms_(terms),
@@ -31,6 +33,28 @@ Outcome Portfolio::at_once(Memo& memo, const Goal& goal) {
     return counted(&Stats::model, found);
   if (!refutes(memo, goal) && !search_.is_too_deep(*memo.root, goal)) return {};
   return counted(&Stats::closure, {Outcome::Form::nothing});
+}
+
+Outcome Portfolio::by_few_cases(Memo& memo, const Goal& goal, std::vector<Case>& passed) {
+  if (!memo.has_few_cases || memo.is_contradictory || goal.beyond != Goal::Beyond::nothing)
+    return {};
+  Outcome found = sweep_.run(memo.cases, goal, 4 * first_budget(), passed);
+  memo.has_few_cases = found.is_decided() && passed.size() <= 2 * kFewCases;
+  return found.is_decided() ? counted(&Stats::cases, std::move(found)) : Outcome{};
+}
+
+bool Portfolio::survey(Memo& memo, TermId t, std::vector<Case>& seen) {
+  constexpr std::uint64_t kBudgets = 64;
+  const bool is_whole = !search_.is_stopped() &&
+                        sweep_.survey(memo.cases, t, kBudgets * first_budget(), seen) &&
+                        !seen.empty();
+  memo.has_few_cases = is_whole && seen.size() <= kFewCases;
+  if (is_whole) {
+    counted(&Stats::cases, {});
+  } else {
+    memo.cases.push_all(seen);
+  }
+  return is_whole;
 }
 
 bool Portfolio::refutes(Memo& memo, const Goal& goal) {
@@ -121,11 +145,13 @@ void Portfolio::before_fork(Memo& memo) {
 }
 
 Outcome Portfolio::solve(Memo& memo, const Goal& goal) {
-  Outcome found = at_once(memo, goal);
+  std::vector<Case> passed;
+  Outcome found = by_few_cases(memo, goal, passed);
+  memo.cases.push_all(passed);
+  if (!found.is_decided()) found = at_once(memo, goal);
   if (found.is_decided()) return found;
   found = search_.run(*memo.root, goal, 4 * first_budget());
   if (found.is_decided()) return counted(&Stats::search, found);
-  std::vector<Case> passed;
   found = in_turns(memo, goal, passed);
   memo.cases.push_all(passed);
   return found;

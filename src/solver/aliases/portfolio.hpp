@@ -14,12 +14,29 @@
 
 namespace heapsum::solver::aliases {
 
+inline guard::Answer answer_of(const Outcome& found) {
+  if (found.form == Outcome::Form::nothing) return guard::Answer::unsat;
+  return found.form == Outcome::Form::model ? guard::Answer::sat : guard::Answer::unknown;
+}
+
+/// A path's state in survey.hpp.
+struct SurveyNotes {
+  std::uint8_t forks_left = 0;  // it makes no survey after so many forks with many cases
+  TermId term = kNullTerm;      // of the last survey
+  KindSet kinds = kNoKind;      // its result
+
+  /// The cases have refuted a test on kinds, so the next ones are likely to be forced too.
+  void renew() { forks_left = 4; }
+};
+
 /// The solver's notes in a trace.
 struct Memo {
   ClosurePtr root;     // the literals alone
   ClosurePtr witness;  // the last model
   CaseList cases{};
   bool is_contradictory = false;
+  bool has_few_cases = false;  // then they cost less than the last model, which surveys leave stale
+  SurveyNotes survey{};
 };
 
 class Portfolio {
@@ -32,11 +49,20 @@ class Portfolio {
   Outcome at_once(Memo& memo, const Goal& goal);
   /// Moves the cases that are seen not to admit the goal from the memo to `passed`.
   Outcome in_turns(Memo& memo, const Goal& goal, std::vector<Case>& passed);
-  /// Does both, and keeps all cases.
+  /// A short sweep, if the path has few cases. It moves them as `in_turns` does.
+  Outcome by_few_cases(Memo& memo, const Goal& goal, std::vector<Case>& passed);
+  /// Tries all stages, and keeps all cases.
   Outcome solve(Memo& memo, const Goal& goal);
   /// Does once what both sides would do for themselves.
   void before_fork(Memo& memo);
+  /// Moves all cases to `seen`, as Sweep::survey does. Returns false, and keeps them in the memo, if they are too many or none.
+  bool survey(Memo& memo, TermId t, std::vector<Case>& seen);
+  /// A short search in one case.
+  Outcome in_case(const Case& c, const Goal& goal) {
+    return search_.run(*c.closure, goal, 4 * first_budget());
+  }
 
+  Sweep& sweep() { return sweep_; }
   ModelSearch& search() { return search_; }
   [[nodiscard]] Stats stats() const {
     Stats all = stats_ + chain_->stats();

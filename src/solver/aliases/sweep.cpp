@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "aliases/spare_aliases.hpp"
+
 namespace heapsum::solver::aliases {
 namespace {
 
@@ -50,12 +52,36 @@ Outcome Sweep::visit(CaseList& cases, const Goal& goal, std::uint64_t work,
     found = search_whole(c, goal, work);
     // A case without any input would cost each later query a search.
     if (found.form == Outcome::Form::nothing && goal.beyond == Goal::Beyond::nothing &&
-        search_whole(c, {}, work).form == Outcome::Form::nothing)
+        search_whole(c, {.needs_model = false}, work).form == Outcome::Form::nothing)
       return found;
   }
   if (parent) c.closure = parent;
   found.form == Outcome::Form::nothing ? passed.push_back(std::move(c)) : cases.push(std::move(c));
   return found;
+}
+
+bool Sweep::survey(CaseList& cases, TermId t, std::uint64_t work, std::vector<Case>& seen) {
+  for (const std::uint64_t end = ws_.work + work; !cases.empty();) {
+    if (ws_.work > end || !has_room()) return false;
+    Case c = cases.pop();
+    if (c.rest) {
+      take_branches(c.closure, *c.rest, cases);
+    } else if (!follows_from_afar(c, cases) && is_alive(c.closure) &&
+               (ws_.kinds[c.kinds(t)].size() == 1 || !split(c.closure, cases))) {
+      seen.push_back(std::move(c));
+    }
+  }
+  return true;
+}
+
+bool Sweep::forces_no_older_alias(const Case& c, TermId t) {
+  Closure& closure = *c.closure;
+  const TermId x = closure.find(t);
+  const Workspace::Checkpoint before = ws_.checkpoint();
+  const bool is_plain = !lasting_split(closure) && closure.checked.is_unverified == 0 &&
+                        closure.is_representative(x) && has_no_forced_alias(ws_, closure, x);
+  ws_.undo(before);
+  return is_plain;
 }
 
 Outcome Sweep::search_whole(Case& c, const Goal& goal, std::uint64_t work) {

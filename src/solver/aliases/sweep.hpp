@@ -21,11 +21,14 @@ struct Case {
   ClosurePtr closure;
   Counted<Rest> rest{};       // if it is not null, the case stands only for the other branches
   bool was_searched = false;  // as a whole, for lack of memory
+
+  [[nodiscard]] KindSet kinds(TermId t) const { return (*closure)[closure->find(t)].kinds; }
 };
 
 class CaseList {
  public:
   [[nodiscard]] bool empty() const { return !first_; }
+  [[nodiscard]] const Case& front() const { return first_->item; }
   void push(Case c) { first_ = Counted<Link>::make(std::move(c), std::move(first_)); }
   /// Takes all of them, and keeps their order.
   void push_all(std::vector<Case>& cases) {
@@ -58,6 +61,11 @@ class Sweep {
 
   /// Looks for a case that admits the goal. Those that do not go from the list to `passed`, unless they have no input.
   Outcome run(CaseList& cases, const Goal& goal, std::uint64_t work, std::vector<Case>& passed);
+  /// Moves the cases to `seen`, each split until it has one kind for t or needs no lasting split. It drops those that are seen
+  /// to have no input. Returns false if some are left, for lack of work or memory.
+  bool survey(CaseList& cases, TermId t, std::uint64_t work, std::vector<Case>& seen);
+  /// True if it is plain that the case has inputs, and that no term before the class of t equals t on all of them.
+  bool forces_no_older_alias(const Case& c, TermId t);
   /// Splits before a fork what each side would split for itself. In all, it works at most as much as the sweeps have.
   void refine(CaseList& cases, std::uint64_t least_work);
 

@@ -6,7 +6,7 @@
 
 #include "aliases/excess_terms.hpp"
 #include "aliases/larger_input.hpp"
-#include "aliases/portfolio.hpp"
+#include "aliases/survey.hpp"
 #include "grace.hpp"
 
 namespace heapsum::solver::aliases {
@@ -16,11 +16,6 @@ using guard::Answer;
 using guard::Literal;
 using guard::Path;
 using guard::Trace;
-
-Answer answer_of(const Outcome& found) {
-  if (found.form == Outcome::Form::nothing) return Answer::unsat;
-  return found.form == Outcome::Form::model ? Answer::sat : Answer::unknown;
-}
 
 class TraceSolver final : public Solver, public guard::TraceOracle {
  public:
@@ -58,6 +53,11 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     Why why = 0;
     return root.next_hit(root.find(t), w, kAtEntry, why);
   }
+  const guard::TraceView::Read* last_read(Trace& trace, TermId t, guard::FieldId field) override {
+    const Closure& root = *memo_of(trace).root;
+    if (root[t].has_members == 0) return ws_.view.last_read(field, t);
+    return ws_.view.last_read(field, t, [&](TermId base) { return root.find(base) == t; });
+  }
   bool contradicts(Trace& trace, std::span<const Fact> facts) override {
     Memo& memo = memo_of(trace);
     if (facts.size() == 1 && facts[0].form == Fact::Form::same) {
@@ -70,8 +70,10 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
   std::array<Branch, 2> decide(Trace trace, const Path& path, Formula f) override {
     Memo& memo = memo_of(trace);
     const std::optional<Fact> fact = ws_.view.fact_of(f);
-    std::array<Side, 2> sides{Side{f, path}, Side{!f, path}};
-    for (Side& side : sides) {
+    if (const Shares shares = fact ? surveyed_sides(memo, *fact) : Shares{}; !shares.empty())
+      return branches_of(std::move(trace), path, f, shares);
+    std::array<Half, 2> sides{Half{f, path}, Half{!f, path}};
+    for (Half& side : sides) {
       if (fact) {
         side.fact = side.formula == f ? *fact : ws_.view.negation(*fact);
         continue;
@@ -82,21 +84,42 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
       side.is_in_doubt = alone.answer == Answer::unknown;
       side.path = path.with(side.formula, std::move(alone.model));
     }
-    for (Side& side : sides)
-      side.trace.newest = std::make_shared<guard::TraceLink>(Literal{side.formula}, trace.newest);
-    if (Side* side = forced_side(memo, sides)) {
+    for (Half& side : sides) side.trace.newest = guard::linked(Literal{side.formula}, trace.newest);
+    if (Half* side = forced_side(memo, sides)) {
       std::get<Literal>(side->trace.newest->entry).role = Literal::Role::forced;
       if (side->found.model) forget_goal(own(side->found.model));
       Branch one = branch(*side, std::move(trace.memo), Answer::sat);
-      if (side->fact && side->fact->form == Fact::Form::apart && side->fact->b == kNullTerm &&
-          one.answer == Answer::sat && is_far_beyond_k(side->fact->a))
-        state_forced_alias(one.trace, side->fact->a);
+      if (side->fact) look_for_cycle(one, *side->fact);
       return only(side->formula == f, std::move(one));
     }
     portfolio().before_fork(memo);
     std::shared_ptr<void> copy = std::make_shared<Memo>(memo);
     return {branch(sides[0], std::move(copy), sides[0].answer()),
             branch(sides[1], std::move(trace.memo), sides[1].answer())};
+  }
+
+  std::vector<Side> classify(Trace trace, const Path& path, const Classification& by) override {
+    Memo& memo = memo_of(trace);
+    if (memo.is_contradictory) return {};
+    const Shares shares = survey().classify(memo, by.term, by.parts);
+    std::vector<Side> sides;
+    sides.reserve(shares.size());
+    for (const Share& share : shares) {
+      Side& side = sides.emplace_back(Side{share.part, shares.size() == 1, {.path = path}});
+      take_share(side.branch, trace, shares, share);
+      side.branch.trace.newest = guard::linked(
+          literal_of(by.atom, shares), guard::linked(by.definition(share.part), trace.newest));
+    }
+    return sides;
+  }
+
+  KindSet kinds_within_bounds(Trace& trace, TermId t) override {
+    Memo& memo = memo_of(trace);
+    const TermId x = memo.root->find(t);
+    const KindSet known = (*memo.root)[x].kinds;
+    if (memo.is_contradictory || ws_.kinds[known].size() == 1) return known;
+    const KindSet surveyed = ws_.kinds.meet(known, survey().kinds(memo, x));
+    return surveyed != kNoKind ? surveyed : known;
   }
 
   Answer admits(Trace& trace, std::span<const Fact> facts) override {
@@ -157,12 +180,14 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
  private:
   struct Stages {
     Stages(Workspace& ws, guard::Terms& terms, const ChainOptions& options)
-        : chain(make_chain(terms, options)), portfolio(ws, terms, options) {}
+        : chain(make_chain(terms, options)), portfolio(ws, terms, options), survey(ws, portfolio) {}
     std::unique_ptr<Solver>
         chain;  // for the tests as they stand, with each read as a value of its own
     Portfolio portfolio;
+    Survey survey;
   };
-  struct Side {
+  /// One side of a test.
+  struct Half {
     Formula formula;
     Path path;
     std::optional<Fact> fact{};
@@ -178,6 +203,7 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
   };
 
   Portfolio& portfolio() { return stages_->portfolio; }
+  Survey& survey() { return stages_->survey; }
 
   Memo& memo_of(Trace& trace) {
     ws_.view.follow(trace);
@@ -199,6 +225,54 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     return memo;
   }
 
+  static bool is_on_kinds(const Fact& f) { return f.form == Fact::Form::among || f.b == kNullTerm; }
+
+  /// Part 0 is where the fact holds. Returns no side unless a survey decides it.
+  Shares surveyed_sides(Memo& memo, const Fact& fact) {
+    if (!is_on_kinds(fact) || memo.is_contradictory ||
+        (memo.survey.forks_left == 0 && memo.survey.term != fact.a))
+      return {};
+    const KindSet all = ws_.view.terms[fact.a].kinds,
+                  named = fact.form == Fact::Form::among ? fact.b : kOnlyNull,
+                  others = ws_.kinds.minus(all, named);
+    return survey().divide(
+        memo, fact.a,
+        fact.form == Fact::Form::apart ? std::array{others, named} : std::array{named, others});
+  }
+
+  static Literal literal_of(Formula f, const Shares& shares) {
+    return {f, shares.size() == 1 ? Literal::Role::forced : Literal::Role::test};
+  }
+
+  /// Gives the side its answer and its notes. The last one takes the trace's own.
+  static void take_share(Branch& side, Trace& trace, const Shares& shares, const Share& share) {
+    side.answer = shares.size() == 1 ? Answer::sat : share.answer;
+    side.trace.memo = &share == &shares.back()
+                          ? std::move(trace.memo)
+                          : std::make_shared<Memo>(*static_cast<Memo*>(trace.memo.get()));
+    Memo& memo = *static_cast<Memo*>(side.trace.memo.get());
+    if (share.witness) memo.witness = share.witness;
+    if (!share.cases.empty()) memo.cases = share.cases;
+  }
+
+  std::array<Branch, 2> branches_of(Trace trace, const Path& path, Formula f,
+                                    const Shares& shares) {
+    std::array sides{Branch{.path = path}, Branch{.path = path}};
+    for (const Share& share : shares) {
+      const Formula own = share.part == 0 ? f : !f;
+      take_share(sides[share.part], trace, shares, share);
+      sides[share.part].trace.newest = guard::linked(literal_of(own, shares), trace.newest);
+      if (shares.size() == 1) look_for_cycle(sides[share.part], *ws_.view.fact_of(own));
+    }
+    return sides;
+  }
+
+  void look_for_cycle(Branch& only, const Fact& forced) {
+    if (forced.form == Fact::Form::apart && forced.b == kNullTerm && only.answer == Answer::sat &&
+        is_far_beyond_k(forced.a))
+      state_forced_alias(only.trace, forced.a);
+  }
+
   /// True at 4, 8, 16 … fields beyond k. A walk that gets there is on a cycle, and a long one pays for few tries.
   /// Behind a write the depth is a poor estimate, and a known object need not have known fields.
   [[nodiscard]] bool is_far_beyond_k(TermId t) const {
@@ -211,15 +285,17 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
   /// Models only rule candidates out, and an exact query confirms one, so the result does not depend on earlier queries.
   void state_forced_alias(Trace& trace, TermId t) {
     if (!memo_of(trace).root->is_representative(t)) return;
+    if (const std::optional<TermId> y = survey().oldest_alias(memo_of(trace), t)) {
+      if (*y != t)
+        ws_.view.append(trace, Literal{append_equation(trace, t, *y), Literal::Role::forced});
+      return;
+    }
     ClosurePtr model = portfolio().solve(memo_of(trace), {}).model;
     for (TermId y = 1; model && y < t; ++y) {
       if (model->find(y) != model->find(t) || ws_.kinds.overlap(kinds(trace, y), kOnlyNull))
         continue;
       Trace longer = trace;
-      const Formula atom = terms_.symbol(guard::BoolSymbol(ws_.view.bools.size()));
-      ws_.view.append(longer, guard::Symbol{.form = guard::Symbol::Form::atom,
-                                            .value = atom,
-                                            .fact = {Fact::Form::same, t, y}});
+      const Formula atom = append_equation(longer, t, y);
       const std::array apart{Fact{Fact::Form::apart, t, y}};
       Outcome found = portfolio().solve(memo_of(longer), {apart});
       if (found.form == Outcome::Form::nothing) {
@@ -232,6 +308,14 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     }
   }
 
+  Formula append_equation(Trace& trace, TermId a, TermId b) {
+    const Formula atom = terms_.symbol(guard::BoolSymbol(ws_.view.bools.size()));
+    ws_.view.append(trace, guard::Symbol{.form = guard::Symbol::Form::atom,
+                                         .value = atom,
+                                         .fact = {Fact::Form::same, a, b}});
+    return atom;
+  }
+
   /// The view does not list a forced test, so a model of it must not count it.
   void forget_goal(Closure& model) const {
     const auto count = static_cast<std::uint32_t>(ws_.view.tests.size());
@@ -241,28 +325,41 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
 
   /// Case splits may still refute a test that the chain left open, but they ask it again in each case. A caller that grants
   /// only a brief effort has spent its work on the first try.
-  [[nodiscard]] bool is_given_up(const Side& side) const {
+  [[nodiscard]] bool is_given_up(const Half& side) const {
     const unsigned effort = options_.limits.effort;
     return side.is_in_doubt && effort != 0 && effort <= 2 * kBriefEffort;
   }
 
   /// Returns the other side if one has no input.
-  Side* forced_side(Memo& memo, std::array<Side, 2>& sides) {
-    for (const std::size_t i : {0U, 1U}) {
-      if (is_given_up(sides[i])) continue;
-      sides[i].found = portfolio().at_once(memo, sides[i].goal());
-      if (sides[i].found.form == Outcome::Form::nothing) return &sides[1 - i];
-    }
-    for (const std::size_t i : {0U, 1U}) {
-      if (sides[i].found.is_decided() || is_given_up(sides[i])) continue;
-      memo.cases.push_all(sides[i].cases);
-      sides[i].found = portfolio().in_turns(memo, sides[i].goal(), sides[1 - i].cases);
-      if (sides[i].found.form == Outcome::Form::nothing) return &sides[1 - i];
-    }
-    return nullptr;
+  Half* forced_side(Memo& memo, std::array<Half, 2>& sides) {
+    const auto by = [&](const auto& stage) -> Half* {
+      for (const std::size_t i : {0U, 1U}) {
+        if (sides[i].found.is_decided() || is_given_up(sides[i])) continue;
+        sides[i].found = stage(sides[i], sides[1 - i]);
+        if (sides[i].found.form == Outcome::Form::nothing) return &sides[1 - i];
+      }
+      return nullptr;
+    };
+    const auto few_cases = [&](Half& side, Half& other) {
+      Goal goal = side.goal();
+      goal.needs_model = false;
+      memo.cases.push_all(side.cases);
+      return portfolio().by_few_cases(memo, goal, other.cases);
+    };
+    const auto at_once = [&](Half& side, Half&) { return portfolio().at_once(memo, side.goal()); };
+    const auto in_turns = [&](Half& side, Half& other) {
+      memo.cases.push_all(side.cases);
+      Outcome found = portfolio().in_turns(memo, side.goal(), other.cases);
+      if (found.form == Outcome::Form::nothing && side.fact && is_on_kinds(*side.fact))
+        memo.survey.renew();
+      return found;
+    };
+    Half* forced = memo.has_few_cases ? by(few_cases) : nullptr;
+    if (forced == nullptr) forced = by(at_once);
+    return forced != nullptr ? forced : by(in_turns);
   }
 
-  static Branch branch(Side& side, std::shared_ptr<void> notes, Answer answer) {
+  static Branch branch(Half& side, std::shared_ptr<void> notes, Answer answer) {
     Memo& memo = *static_cast<Memo*>(notes.get());
     if (side.found.model) memo.witness = std::move(side.found.model);
     memo.cases.push_all(side.cases);

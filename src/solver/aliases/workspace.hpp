@@ -48,7 +48,7 @@ class Workspace {
   };
 
   explicit Workspace(const guard::Terms& terms)
-      : view(terms), kinds(view.signature.kinds), orders(terms, view) {}
+      : formulas(terms), view(terms), kinds(view.signature.kinds), orders(terms, view) {}
 
   /// Sizes the reasons for the view, and for one more test. The trail points into them, so they stay as they are in a search.
   void make_room() {
@@ -98,6 +98,7 @@ class Workspace {
     return repeats == of_write(last).repeats;
   }
 
+  const guard::Terms& formulas;
   guard::TraceView view;
   guard::KindTable& kinds;
   TraceOrders orders;

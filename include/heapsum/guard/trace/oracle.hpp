@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The queries that the rules of deferred sets ask. Every answer but `unknown` depends on the trace alone, and neither on earlier
-// queries nor on the strategy of a search. Each call leaves the view at the trace that it was given.
+// queries nor on the strategy of a search. Each call leaves the view at the trace that it was given, unless it returns sides.
 #pragma once
 
 #include <array>
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <vector>
 
 #include <heapsum/guard/oracle.hpp>
 #include <heapsum/guard/trace/view.hpp>
@@ -21,6 +22,23 @@ class TraceOracle {
     Trace trace{};
     Path path{};
     bool is_shown = false;  // it is the only side, for a reason that the trace does not have
+  };
+  /// A decision on the kind of a term, with any number of sides.
+  struct Classification {
+    TermId term;
+    std::span<const KindSet> parts;  // they divide the kinds that the literals leave the term
+    Formula atom;                    // the next boolean symbol of the trace
+
+    [[nodiscard]] Symbol definition(std::size_t part) const {
+      return {.form = Symbol::Form::atom,
+              .value = atom,
+              .fact = {Fact::Form::among, term, parts[part]}};
+    }
+  };
+  struct Side {
+    std::size_t part = 0;
+    bool is_forced = false;  // no other part is possible
+    Branch branch{};
   };
   /// The numbers of a trace whose facts leave one shape of the input.
   struct Numbers {
@@ -39,6 +57,8 @@ class TraceOracle {
   virtual bool are_apart(Trace& trace, TermId a, TermId b) = 0;
   /// Returns the newest write, from `w` back through its log, whose base is not apart from t.
   virtual WriteId next_hit(Trace& trace, TermId t, WriteId w) = 0;
+  /// Returns the newest read of the field whose base is known to equal t, or null. Requires that t is a representative.
+  virtual const TraceView::Read* last_read(Trace& trace, TermId t, FieldId field);
   /// Sees more than `are_apart`, since it also propagates the facts to the tests on numbers.
   virtual bool contradicts(Trace& trace, std::span<const Fact> facts) = 0;
 
@@ -60,6 +80,9 @@ class TraceOracle {
   /// Returns the side on which f holds, and then the other one. If there are two, each ends in its literal.
   /// A single side may end in its literal, or in an equation that the bounds force and that implies it.
   virtual std::array<Branch, 2> decide(Trace trace, const Path& path, Formula f) = 0;
+  /// Returns the sides that may hold, in the order of their parts. Each ends in the definition of the atom and in its literal.
+  /// Unless it is overridden, it makes one two-sided decision for each part.
+  virtual std::vector<Side> classify(Trace trace, const Path& path, const Classification& by);
   /// In a fact `apart`, one term must be null or the base of a write.
   virtual Answer admits(Trace& trace, std::span<const Fact> facts) = 0;
   /// Can the newest term be a fresh object that k or a scope leaves out?
@@ -68,6 +91,10 @@ class TraceOracle {
   /// Does an input that exceeds the scope, or else k, satisfy the whole trace with its forced literals? Neither k nor any scope
   /// restricts that input.
   virtual Answer admits_larger(Trace trace, std::optional<Signature::Scope> scope) = 0;
+
+  /// Returns a set that has the kind of t on every input within the bounds. Unlike all other answers, it may depend on earlier
+  /// queries, so it only serves shortcuts. If it lacks null, `decide` finds one side for a test on null that comes next.
+  virtual KindSet kinds_within_bounds(Trace& trace, TermId t) { return kinds(trace, t); }
 
   /// Requires that the trace decides each term and its kind.
   virtual std::optional<Numbers> numbers(Trace& trace) = 0;

@@ -18,12 +18,21 @@ struct Signature {
   struct Scope {
     std::uint32_t of, most;
   };
+  /// Kinds by what their classes are worth, such as the method that a call runs. The worths ascend.
+  struct Partition {
+    std::vector<std::uint32_t> worths;
+    std::vector<KindSet> parts;
+  };
   KindTable kinds;
   std::uint32_t k = kAbsent;
   std::vector<Scope> scopes;
   std::map<std::pair<std::uint32_t, std::uint32_t>, FieldId> fields;  // by class and slot
   std::map<std::pair<KindSet, std::uint32_t>, Access> accesses;       // by holders and slot
+  std::map<std::pair<KindSet, std::uint32_t>, Partition> calls;  // by receivers and declared method
 };
+
+/// Returns a new link, in memory that the thread has just freed if there is any.
+std::shared_ptr<TraceLink> linked(Entry&& entry, std::shared_ptr<TraceLink> before);
 
 /// Only `follow` and `append` change the arrays.
 class TraceView {
@@ -37,11 +46,16 @@ class TraceView {
     std::uint32_t tests_before;
     WriteId from = kAtEntry, last = kAtEntry;
   };
+  struct ReadId {
+    FieldId field = kAbsent;
+    std::uint32_t index = 0;  // in the log of the field
+  };
   struct Read {
     Place place;
     Content value;
     TermId terms_before;
     WriteId writes_before;
+    ReadId before_of_base;  // of any field
   };
   /// A conjunct that is not a fact, or the guard of the case that a select takes.
   struct Test {
@@ -52,6 +66,7 @@ class TraceView {
   struct TermIndex {
     std::uint32_t tests_before;
     std::uint32_t deepest;  // no input gives this term or an earlier one a greater depth
+    ReadId last_read{};     // with this term as its base
   };
   struct WriteIndex {
     TermId base;  // as in the write, where a walk over a log would miss the cache
@@ -77,6 +92,16 @@ class TraceView {
   [[nodiscard]] WriteId before(WriteId w) const { return of_write[w - 1].before; }
   [[nodiscard]] TermId base_of(WriteId w) const { return of_write[w - 1].base; }
   Log& log(FieldId field);
+  /// Returns the newest read of the field whose base is this very term, or null.
+  [[nodiscard]] const Read* last_read(FieldId field, TermId base) const;
+  /// The same for any base that `is_wanted` accepts. None of those may be older than `oldest`.
+  template <typename Test>
+  const Read* last_read(FieldId field, TermId oldest, const Test& is_wanted) {
+    const std::vector<Read>& reads = log(field).reads;
+    for (auto read = reads.rbegin(); read != reads.rend() && read->terms_before > oldest; ++read)
+      if (is_wanted(read->place.base)) return &*read;
+    return nullptr;
+  }
   /// Returns kAbsent if the object has no term.
   [[nodiscard]] TermId term_of_object(std::uint32_t label) const {
     return label < by_label_.size() ? by_label_[label] : kAbsent;
@@ -124,6 +149,7 @@ class TraceView {
   void add(const Call&) {}
   Change& add_change(Change::Form form, Fact fact);
   void add_read(const Place& place, const Content& value);
+  void remove_read(const Place& place);
   void remove_term();
   void mark(TermId t);
   SymbolMask symbols_of(NodeRef n) {
