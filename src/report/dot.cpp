@@ -92,7 +92,7 @@ class Cluster {
   static void name(Vertex v, RenderedPath& in) {
     in.bytes += 'n';
     gap(in);
-    in.bytes += fmt::format("_{}", v);
+    (in.bytes += '_') += fmt::format_int(v).c_str();
   }
 
   void title() {

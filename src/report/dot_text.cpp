@@ -15,7 +15,8 @@ constexpr std::size_t kNoteWidth = 76;
 
 std::string dot_lines(std::string_view text, std::size_t width, std::string_view end) {
   std::string all;
-  for (const std::string& line : wrapped(text, width)) all.append(dot_escaped(line)).append(end);
+  const auto add = [&](std::string_view line) { all.append(dot_escaped(line)).append(end); };
+  wrap(text, width, std::cref(add));
   return all;
 }
 

@@ -173,7 +173,8 @@ struct PathGraph;
 /// A long formula ends in `...` for people. For machines it ends in `#N`, which is a node of the path's graph.
 /// With deferred sets it gets a short name instead, and a brief path has no decisions, and its heap only if that is small.
 /// An illustrated path is a brief one that has an example in place of a long heap, and a bare one has not even a short heap.
-enum class Formulas : std::uint8_t { shortened, whole, brief, illustrated, bare };
+/// A wordless path may have only its outcome and its graph, whose objects may lack their names and the writes that the log has.
+enum class Formulas : std::uint8_t { shortened, whole, brief, illustrated, bare, wordless };
 
 struct Equation {
   std::string left, right;

@@ -4,6 +4,8 @@
 
 #include <span>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include <heapsum/base/result.hpp>
 #include <heapsum/report/graph.hpp>
@@ -21,16 +23,18 @@ std::string class_symbol(std::string_view name);
 std::string sort(const PathGraph::Node& node);
 std::string literal(guard::NumberType type, std::int64_t value);
 std::string default_value(const PathGraph::Node& node);
-std::string converted(const std::string& a, guard::NumberType from, guard::NumberType to);
+std::string converted(std::string_view a, guard::NumberType from, guard::NumberType to);
 /// The error names an operation that SMT-LIB does not have.
 Result<std::string, std::string> operation(const PathGraph::Node& node,
                                            guard::NumberType of_operands,
-                                           std::span<const std::string> operands);
+                                           std::span<const std::string_view> operands);
 /// Takes guard, value, guard, value, …, last value.
 std::string if_then_else(std::span<const std::string> cases);
 /// `and` or `or` of any number of parts.
 std::string junction(std::string_view word, std::span<const std::string> parts);
 /// Any node but a parameter or an object, whose names depend on the file. The error is that of `operation`.
+Result<std::string, std::string> applied(const PathGraph::Node& n, guard::NumberType of_operands,
+                                         std::span<const std::string_view> operands);
 Result<std::string, std::string> applied(const PathGraph::Node& n, guard::NumberType of_operands,
                                          std::vector<std::string> operands);
 

@@ -84,7 +84,9 @@ std::unique_ptr<Writer> make_json_writer(std::ostream& out);
 /// The same without decisions and graphs. Only a complete path that has no writes in its place has a heap.
 std::unique_ptr<Writer> make_brief_json_writer(std::ostream& out);
 /// SMT-LIB 2.6, for all paths of an unmerged summary of a Javalite program; described in docs/export.md.
-std::unique_ptr<Writer> make_smt_writer(const syntax::Program& program, std::ostream& out);
+/// It needs no words, but takes whole paths unless told otherwise, so that other writers can share them.
+std::unique_ptr<Writer> make_smt_writer(const syntax::Program& program, std::ostream& out,
+                                        Formulas formulas = Formulas::whole);
 /// One digraph, a cluster a path: references and locations as a labelled bipartite graph.
 std::unique_ptr<Writer> make_dot_writer(std::ostream& out);
 

@@ -49,6 +49,10 @@ struct Expansion {
 enum class Moment : std::uint8_t { entry, now };
 /// From the entry on, it also has the heap `at_entry`.
 Expansion expanded(const Machine& machine, Config c, Moment from = Moment::now);
+/// Returns only what the log of writes does not say: the locations, the sets of the written terms, and the bounds on the lengths
+/// of arrays. The guards of locations after the last array are `true`, and the heap is not listed. It has no location and no set
+/// if the path can name neither an array nor an allocated object.
+Expansion expanded_beside_log(const Machine& machine, Config c);
 
 /// Returns how many of the state's terms are not known to equal an earlier one or an object.
 std::size_t uncertain_terms(const Machine& machine, Config& c);

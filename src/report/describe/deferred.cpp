@@ -33,6 +33,16 @@ semantics::deferred::Expansion prepared(SimplePath& simple, PathLines& lines,
   return shown;
 }
 
+PathFinding wordless_path(DescribedPlaces& places, const semantics::Machine& machine,
+                          const semantics::Config& ended) {
+  const auto shown = semantics::deferred::expanded_beside_log(machine, ended);
+  const Naming naming(places.source(), machine.terms(), shown.state);
+  PathFinding path = outline_of(places, naming, ended);
+  path.graph = std::make_shared<const PathGraph>(
+      TraceGraph(machine, naming, ended, shown, Formulas::wordless).take());
+  return path;
+}
+
 class DeferredPath {
  public:
   DeferredPath(DescribedPlaces& places, const semantics::Machine& machine,
@@ -75,8 +85,8 @@ class DeferredPath {
     path.heap = picture(program, naming_, shown_.state);
     if (has_result(naming_, ended_)) path.value = in_one_line(path.heap.roots.back().cases);
     if (formulas == Formulas::whole)
-      path.graph =
-          std::make_shared<const PathGraph>(TraceGraph(machine_, naming_, ended_, shown_).take());
+      path.graph = std::make_shared<const PathGraph>(
+          TraceGraph(machine_, naming_, ended_, shown_, formulas).take());
     return with_definitions(std::move(path));
   }
 
@@ -140,6 +150,7 @@ std::unique_ptr<DeferredPaths::Prefix> DeferredPaths::take_at(const semantics::C
 }
 
 PathFinding DeferredPaths::finding(const semantics::Config& ended, Formulas formulas) {
+  if (formulas == Formulas::wordless) return wordless_path(places_, machine_, ended);
   std::unique_ptr<Prefix> prefix = take_at(ended);
   PathFinding found = DeferredPath(places_, machine_, ended, prefix->simple, prefix->lines,
                                    expansion_for(machine_, ended, formulas))

@@ -8,15 +8,19 @@
 namespace heapsum::report {
 
 GraphBuilder::GraphBuilder(const syntax::Program& program, const Naming& naming,
-                           const semantics::Config& ended, Symbols symbols)
-    : program_(program), naming_(naming), config_(ended), symbols_(std::move(symbols)) {
+                           const semantics::Config& ended, Symbols symbols, Formulas formulas)
+    : program_(program),
+      naming_(naming),
+      config_(ended),
+      symbols_(std::move(symbols)),
+      is_wordless_(formulas == Formulas::wordless) {
   for (std::size_t i = 0; i < ended.heap.input_count(); ++i) add_object(Location::input(i));
   if (program.has_this()) references_[Location::input(0)] = parameter(syntax::LocalSlot(0));
 }
 
 GraphBuilder::GraphBuilder(const syntax::Program& program, const Naming& naming,
                            const semantics::Config& ended)
-    : GraphBuilder(program, naming, ended, nullptr) {
+    : GraphBuilder(program, naming, ended, nullptr, Formulas::whole) {
   translate_choices();
   std::vector<Index> tests;
   for (const guard::PathNode* n : ended.path.after(0))
@@ -32,7 +36,9 @@ GraphBuilder::GraphBuilder(const syntax::Program& program, const Naming& naming,
 
 void GraphBuilder::add_object(Location l) {
   locations_.push_back(l);
-  graph_.objects.push_back({naming_.object(l), naming_.class_of(l), l.is_input(), l.index() + 1});
+  graph_.objects.push_back({is_wordless_ ? "" : naming_.object(l),
+                            is_wordless_ && l.is_input() ? "" : naming_.class_of(l), l.is_input(),
+                            l.index() + 1});
 }
 
 void GraphBuilder::add_writes(
@@ -49,7 +55,8 @@ void GraphBuilder::add_writes(
                                ? r->is_certain() && r->location().is_uninitialised()
                                : std::holds_alternative<semantics::Unread>(known.fields[f]);
     const auto has_it = [&](syntax::ClassId of) { return syntax::has_slot(program_, of, slot); };
-    if (is_unread || std::ranges::none_of(config_.heap.classes(l), has_it) ||
+    // A wordless path has not listed its heap, so it cannot tell which fields are unread.
+    if ((is_unread && !is_wordless_) || std::ranges::none_of(config_.heap.classes(l), has_it) ||
         syntax::field(program_, known.of, slot).is_ghost ||
         naming_.source().field_name(known.of, slot).empty())
       continue;
@@ -66,7 +73,7 @@ GraphBuilder::Index GraphBuilder::value(const semantics::Value& v, Index at_entr
   if (r->of_input() && at_entry != NodeTable::kNull) return at_entry;
   std::vector<Index> pairs;
   for (const auto& [guard, l] : config_.current(*r).set())
-    if (naming_.settled().value(guard) != false)
+    if (guard.is_true() || naming_.settled().value(guard) != false)
       pairs.insert(pairs.end(), {formula(guard), l.is_uninitialised() ? at_entry : reference(l)});
   return nodes_.cases(std::move(pairs));
 }
@@ -87,6 +94,8 @@ GraphBuilder::Index GraphBuilder::number(guard::NumberTerm t) {
 GraphBuilder::Index GraphBuilder::translated(guard::NodeRef root) {
   if (const auto known = translated_.find(root); known != translated_.end()) return known->second;
   const guard::Terms& terms = naming_.terms();
+  if (const Index defined = symbols_ ? symbols_(root) : guard::kAbsent; defined != guard::kAbsent)
+    return translated_[root] = defined;
   std::vector<guard::NodeRef> stack;
   guard::post_order(
       terms, root, stack, [&](guard::NodeRef n) { return translated_.contains(n); },

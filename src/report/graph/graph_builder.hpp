@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <span>
+#include <unordered_map>
 
 #include <heapsum/guard/walk.hpp>
 #include <heapsum/semantics/deferred.hpp>
@@ -35,7 +36,7 @@ class GraphBuilder {
 
   /// Adds only the objects.
   GraphBuilder(const syntax::Program& program, const Naming& naming, const semantics::Config& ended,
-               Symbols symbols);
+               Symbols symbols, Formulas formulas);
 
   // The input, in choices.cpp.
   void translate_choices();
@@ -65,6 +66,7 @@ class GraphBuilder {
   const Naming& naming_;
   const semantics::Config& config_;
   Symbols symbols_;
+  bool is_wordless_;
   PathGraph graph_;
   NodeTable nodes_{graph_.nodes};
   std::vector<Location> locations_;  // by object

@@ -2,8 +2,7 @@
 // Creates the nodes of a PathGraph, each once, and folds constants.
 #pragma once
 
-#include <unordered_map>
-
+#include <heapsum/base/index_table.hpp>
 #include <heapsum/report/graph.hpp>
 
 namespace heapsum::report {
@@ -15,7 +14,7 @@ class NodeTable {
 
   explicit NodeTable(std::vector<PathGraph::Node>& nodes);
 
-  Index add(PathGraph::Node node);
+  Index add(PathGraph::Node&& node);
   Index negation(Index a);
   Index all(std::vector<Index> parts) { return junction(kTrue, std::move(parts)); }
   Index any(std::vector<Index> parts) { return junction(kFalse, std::move(parts)); }
@@ -24,10 +23,12 @@ class NodeTable {
   Index cases(std::vector<Index> pairs);
 
  private:
+  /// Adds a truth value that has only its kind and operands. Most exist already, and then nothing is allocated.
+  Index test(PathGraph::Kind kind, std::initializer_list<Index> operands);
   Index junction(Index neutral, std::vector<Index> parts);
 
   std::vector<PathGraph::Node>& nodes_;
-  std::unordered_multimap<std::size_t, Index> by_hash_;
+  IndexTable numbers_;
 };
 
 }  // namespace heapsum::report

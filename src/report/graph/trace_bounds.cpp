@@ -7,6 +7,7 @@
 namespace heapsum::report {
 
 void TraceGraph::add_bounds() {
+  aliases_.resize(terms_.size());
   for (TermId t = 0; t < terms_.size(); ++t)
     if (may_be_first(t) && view_.terms[t].place.access != nullptr) restrict_targets(t);
   if (!program_.regions.empty()) separate_regions();
@@ -21,7 +22,7 @@ bool TraceGraph::may_be_first(TermId t) const {
 }
 
 /// Only the declared types count here, since the input need not be an admitted one.
-std::vector<guard::TermId> TraceGraph::earlier_aliases(TermId t) const {
+bool TraceGraph::may_hold(TermId t, guard::KindSet objects) const {
   const auto kinds = view_.signature.kinds[view_.terms[t].kinds];
   const auto fits = [&](const guard::Kind& other) {
     if (other.is_null()) return false;
@@ -38,10 +39,23 @@ std::vector<guard::TermId> TraceGraph::earlier_aliases(TermId t) const {
                   .type.resolved.of);
         });
   };
-  std::vector<TermId> all{guard::kNullTerm};
-  for (TermId y = 1; y < t; ++y)
-    if (may_be_first(y) && std::ranges::any_of(view_.signature.kinds[view_.terms[y].kinds], fits))
-      all.push_back(y);
+  return std::ranges::any_of(view_.signature.kinds[objects], fits);
+}
+
+const std::vector<guard::TermId>& TraceGraph::earlier_aliases(TermId t) {
+  std::vector<TermId>& all = aliases_[t];
+  if (!all.empty()) return all;
+  all.reserve(t + 1);
+  all.push_back(guard::kNullTerm);
+  // Neighbours mostly have the same kinds.
+  guard::KindSet last = guard::kNoKind;
+  bool fits = false;
+  for (TermId y = 1; y < t; ++y) {
+    if (!may_be_first(y)) continue;
+    if (const guard::KindSet kinds = view_.terms[y].kinds; std::exchange(last, kinds) != kinds)
+      fits = may_hold(t, kinds);
+    if (fits) all.push_back(y);
+  }
   return all;
 }
 
@@ -77,6 +91,7 @@ TraceGraph::Index TraceGraph::sum(Index a, Index b) {
 TraceGraph::Index TraceGraph::inherited(TermId t, const std::vector<Index>& numbers, Index own) {
   if (view_.terms[t].form == guard::Term::Form::object) return literal(0);
   std::vector<Index> pairs;
+  pairs.reserve(2 * earlier_aliases(t).size() + 2);
   for (const TermId y : earlier_aliases(t))
     pairs.insert(pairs.end(), {nodes_.same(terms_[t], terms_[y]), numbers[y]});
   pairs.insert(pairs.end(), {NodeTable::kTrue, own});

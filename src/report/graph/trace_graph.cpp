@@ -9,12 +9,14 @@ namespace heapsum::report {
 
 TraceGraph::TraceGraph(const semantics::Machine& machine, const Naming& naming,
                        const semantics::Config& ended,
-                       const semantics::deferred::Expansion& expansion)
+                       const semantics::deferred::Expansion& expansion, Formulas formulas)
     : program_(machine.program()),
       view_(machine.oracle().traces()->view()),
       ended_(ended),
       expansion_(expansion),
-      builder_(program_, naming, expansion.state, [this](guard::NodeRef n) { return symbol(n); }),
+      builder_(
+          program_, naming, expansion.state, [this](guard::NodeRef n) { return symbol(n); },
+          formulas),
       nodes_(builder_.nodes_) {
   add_entries();
   add_bounds();
@@ -29,6 +31,7 @@ TraceGraph::TraceGraph(const semantics::Machine& machine, const Naming& naming,
   if (has_result(naming, ended))
     graph.result = builder_.value(ended.outcome().value, NodeTable::kNull);
   add_log();
+  if (expansion.sets.empty()) return;
   for (std::size_t object = 0; object < graph.objects.size(); ++object) add_final_fields(object);
 }
 
@@ -156,7 +159,11 @@ void TraceGraph::add_log() {
 
 void TraceGraph::add_final_fields(std::size_t object) {
   const semantics::Location l = builder_.locations_[object];
+  const bool is_left_to_log =
+      builder_.is_wordless_ && l.is_input() && !has_length(program_, expansion_.state.heap[l].of);
+  // Its cells get their nodes all the same, since an export numbers its terms in the order of the nodes.
   builder_.add_writes(object, [&](syntax::FieldSlot slot, Index before) {
+    if (is_left_to_log) return before;
     const guard::FieldId field =
         semantics::deferred::field_id(program_, view_.signature, builder_.owner_of(l, slot), slot);
     if (l.is_input() ||

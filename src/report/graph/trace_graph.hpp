@@ -16,9 +16,10 @@ class TraceGraph {
  public:
   using Index = PathGraph::Index;
 
-  /// The view must be at the trace of the expansion.
+  /// The view must be at the trace of the expansion. A wordless graph needs only `expanded_beside_log`.
   TraceGraph(const semantics::Machine& machine, const Naming& naming,
-             const semantics::Config& ended, const semantics::deferred::Expansion& expansion);
+             const semantics::Config& ended, const semantics::deferred::Expansion& expansion,
+             Formulas formulas);
   PathGraph take() { return builder_.take(); }
 
  private:
@@ -47,7 +48,8 @@ class TraceGraph {
   /// Returns a number for each term: that of the first term which equals it, where an object has 0.
   Index inherited(TermId t, const std::vector<Index>& numbers, Index own);
   [[nodiscard]] bool may_be_first(TermId t) const;
-  [[nodiscard]] std::vector<TermId> earlier_aliases(TermId t) const;
+  const std::vector<TermId>& earlier_aliases(TermId t);
+  [[nodiscard]] bool may_hold(TermId t, guard::KindSet objects) const;
   Index is_fresh(TermId t);
   Index is_initial(TermId t);
   Index literal(std::int64_t n) { return builder_.number(guard::NumberTerm::literal(n)); }
@@ -61,6 +63,7 @@ class TraceGraph {
   GraphBuilder builder_;
   NodeTable& nodes_;
   std::vector<Index> terms_, tests_, bounds_;
+  std::vector<std::vector<TermId>> aliases_;  // by term; empty until they are needed
 };
 
 }  // namespace heapsum::report

@@ -2,7 +2,6 @@
 #include "shared_terms.hpp"
 
 #include <charconv>
-#include <istream>
 
 #include <fmt/format.h>
 
@@ -16,39 +15,56 @@ constexpr char kLocalNumber = '\\', kBeforeBody = '\t';
 
 }  // namespace
 
-std::string LocalTerms::add(Binding binding, const Function& shape, const std::string& body) {
-  text_ += fmt::format("{}({}) {}{}{}\n", static_cast<char>(binding), shape.parameters, shape.sort,
-                       kBeforeBody, body);
-  return kLocalNumber + std::to_string(count_++);
+std::string LocalTerms::add(Binding binding, const Function& shape, std::string_view body) {
+  (((text_ += static_cast<char>(binding)) += '(') += shape.parameters) += ") ";
+  (((text_ += shape.sort) += kBeforeBody) += body) += '\n';
+  std::string name(1, kLocalNumber);
+  name += fmt::format_int(count_++).c_str();
+  return name;
 }
 
-void SharedTerms::define(std::istream& path, SummaryFile& out) {
+std::string_view take_line(std::string_view& text) {
+  const std::string_view line = text.substr(0, text.find('\n'));
+  text.remove_prefix(std::min(text.size(), line.size() + 1));
+  return line;
+}
+
+std::string_view SharedTerms::define(std::string_view path, SummaryFile& out) {
   names_.clear();
-  for (std::string line; std::getline(path, line) && !line.empty();) {
-    const auto [known, is_new] = numbers_.try_emplace(resolved(line), numbers_.size() + 1);
-    const std::string& name = names_.emplace_back(symbol(prefix_ + std::to_string(known->second)));
-    if (!is_new) continue;
-    const std::string_view term = std::string_view(known->first).substr(1),
-                           shape = term.substr(0, term.find(kBeforeBody)),
-                           body = term.substr(shape.size() + 1);
-    if (static_cast<Binding>(line[0]) == Binding::constant)
-      out.define_constant(name, shape.substr(std::string_view("() ").size()), body);
-    else
-      out.write(fmt::format("(define-fun {} {} {})\n", name, shape, body));
+  for (std::string_view local; !(local = take_line(path)).empty();) {
+    const std::string& line = resolved(local);
+    const auto next = static_cast<std::uint32_t>(terms_.size());
+    const std::uint32_t number =
+        numbers_.find_or_add(std::hash<std::string>()(line), next,
+                             [&](std::uint32_t old) { return terms_[old].line == line; });
+    if (number == next)
+      write(terms_.emplace_back(Term{line, symbol(prefix_ + std::to_string(next + 1))}), out);
+    names_.push_back(terms_[number].name);
   }
+  return path;
 }
 
-std::string SharedTerms::resolved(std::string_view line) const {
-  std::string text;
+void SharedTerms::write(const Term& term, SummaryFile& out) {
+  const std::string_view text = std::string_view(term.line).substr(1),
+                         shape = text.substr(0, text.find(kBeforeBody)),
+                         body = text.substr(shape.size() + 1);
+  if (static_cast<Binding>(term.line[0]) == Binding::constant)
+    out.define_constant(term.name, shape.substr(std::string_view("() ").size()), body);
+  else
+    out.write(fmt::format("(define-fun {} {} {})\n", term.name, shape, body));
+}
+
+const std::string& SharedTerms::resolved(std::string_view line) {
+  resolved_.clear();
   for (std::size_t at = line.find(kLocalNumber); at != std::string_view::npos;
        at = line.find(kLocalNumber)) {
     std::size_t number = 0;
     const char* end = line.data() + line.size();
-    text += line.substr(0, at);
+    resolved_ += line.substr(0, at);
     line = {std::from_chars(line.data() + at + 1, end, number).ptr, end};
-    text += names_.at(number);
+    resolved_ += names_.at(number);
   }
-  return text.append(line);
+  return resolved_ += line;
 }
 
 }  // namespace heapsum::report::smt

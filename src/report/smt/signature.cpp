@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include <fmt/compile.h>
 #include <fmt/format.h>
 
 #include <heapsum/semantics/input_heap.hpp>
@@ -106,11 +107,12 @@ std::string declared_inputs(const syntax::Program& program, const std::string& e
 
 std::string Function::call(const std::string& prefix) const {
   return arguments.empty() ? symbol(prefix + name)
-                           : fmt::format("({} {})", symbol(prefix + name), arguments);
+                           : '(' + symbol(prefix + name) + ' ' + arguments + ')';
 }
 
 std::string Function::definition(const std::string& prefix, const std::string& body) const {
-  return fmt::format("(define-fun {} ({}) {} {})\n", symbol(prefix + name), parameters, sort, body);
+  return fmt::format(FMT_COMPILE("(define-fun {} ({}) {} {})\n"), symbol(prefix + name), parameters,
+                     sort, body);
 }
 
 Signature::Signature(const syntax::Program& program)

@@ -2,11 +2,11 @@
 #include <heapsum/report/smt_terms.hpp>
 
 #include <algorithm>
-#include <cctype>
+#include <array>
 #include <set>
 
+#include <fmt/compile.h>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 namespace heapsum::report::smt {
 namespace {
@@ -23,7 +23,7 @@ std::string_view to_fp(NumberType type) {
 }
 
 /// Java's conversion: NaN is 0, and what is out of range is the least or the greatest number.
-std::string saturated(const std::string& a, NumberType from, NumberType to) {
+std::string saturated(std::string_view a, NumberType from, NumberType to) {
   const guard::IntRange range = range_of(to);
   return fmt::format(
       "(ite (fp.isNaN {0}) {1} (ite (fp.leq {0} ({4} RNE {2})) {2} (ite (fp.geq {0} ({4} RNE {3})) "
@@ -32,27 +32,65 @@ std::string saturated(const std::string& a, NumberType from, NumberType to) {
       width(to));
 }
 
+constexpr bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
+
+constexpr std::array<bool, 256> kInSimpleSymbol = [] {
+  std::array<bool, 256> all{};
+  for (std::size_t c = 0; c < all.size(); ++c) all[c] = is_letter(static_cast<char>(c));
+  for (const char c : std::string_view("0123456789~!@$%^&*_-+=<>.?/"))
+    all[static_cast<unsigned char>(c)] = true;
+  return all;
+}();
+
+// An export has millions of terms, so these two allocate once, and parse no format.
+
+template <typename Text>
+std::string call_of(std::string_view function, std::span<const Text> operands) {
+  std::size_t size = function.size() + 2;
+  for (const Text& operand : operands) size += 1 + operand.size();
+  std::string text(size, ' ');
+  text.front() = '(';
+  text.back() = ')';
+  auto at = std::ranges::copy(function, text.begin() + 1).out;
+  for (const Text& operand : operands) at = std::ranges::copy(operand, at + 1).out;
+  return text;
+}
+
+template <typename Text>
+std::string nested_ites(std::span<const Text> cases) {
+  constexpr std::string_view kIte = "(ite ";
+  std::size_t size = cases.size() / 2 * (kIte.size() + 3);
+  for (const Text& one : cases) size += one.size();
+  std::string text(size, ')');
+  auto at = text.begin();
+  for (std::size_t i = 0; i + 1 < cases.size(); ++i) {
+    if (i % 2 == 0) at = std::ranges::copy(kIte, at).out;
+    at = std::ranges::copy(cases[i], at).out;
+    *at++ = ' ';
+  }
+  std::ranges::copy(cases.back(), at);
+  return text;
+}
+
 }  // namespace
 
 std::string escaped(std::string_view name) {
   std::string text;
   for (const char c : name) {
     const auto byte = static_cast<unsigned char>(c);
-    const bool is_kept = byte >= ' ' && byte <= '~' &&
-                         std::string_view("|\\%$/").find(c) == std::string_view::npos &&
-                         (!text.empty() || (c != '@' && c != '.'));
-    text += is_kept ? std::string(1, c) : fmt::format("%{:02X}", byte);
+    const bool is_separator = c == '|' || c == '\\' || c == '%' || c == '$' || c == '/';
+    if (byte >= ' ' && byte <= '~' && !is_separator && (!text.empty() || (c != '@' && c != '.'))) {
+      text += c;
+    } else {
+      text += fmt::format("%{:02X}", byte);
+    }
   }
   return text;
 }
 
 std::string symbol(const std::string& text) {
-  const auto is_simple = [](char c) {
-    return std::isalnum(c) != 0 ||
-           std::string_view("~!@$%^&*_-+=<>.?/").find(c) != std::string_view::npos;
-  };
-  return std::ranges::all_of(text, is_simple) && std::isalpha(text[0]) != 0 ? text
-                                                                            : "|" + text + "|";
+  const auto is_simple = [](char c) { return kInSimpleSymbol[static_cast<unsigned char>(c)]; };
+  return std::ranges::all_of(text, is_simple) && is_letter(text[0]) ? text : "|" + text + "|";
 }
 
 std::string field_function(const PathGraph::Node& cell) {
@@ -65,14 +103,14 @@ std::string class_symbol(std::string_view name) { return symbol("class/" + escap
 std::string sort(const PathGraph::Node& node) {
   if (node.sort != PathGraph::Sort::number)
     return node.sort == PathGraph::Sort::truth ? "Bool" : "Ref";
-  return is_float(node.type) ? fmt::format("Float{}", width(node.type))
-                             : fmt::format("(_ BitVec {})", width(node.type));
+  if (is_float(node.type)) return width(node.type) == 64 ? "Float64" : "Float32";
+  return width(node.type) == 64 ? "(_ BitVec 64)" : "(_ BitVec 32)";
 }
 
 std::string literal(NumberType type, std::int64_t value) {
-  const std::string bits = width(type) == 64
-                               ? fmt::format("#x{:016x}", static_cast<std::uint64_t>(value))
-                               : fmt::format("#x{:08x}", static_cast<std::uint32_t>(value));
+  const std::string bits =
+      width(type) == 64 ? fmt::format(FMT_COMPILE("#x{:016x}"), static_cast<std::uint64_t>(value))
+                        : fmt::format(FMT_COMPILE("#x{:08x}"), static_cast<std::uint32_t>(value));
   return is_float(type) ? fmt::format("({} {})", to_fp(type), bits) : bits;
 }
 
@@ -81,8 +119,8 @@ std::string default_value(const PathGraph::Node& node) {
   return node.sort == PathGraph::Sort::truth ? "false" : "null";
 }
 
-std::string converted(const std::string& a, NumberType from, NumberType to) {
-  if (width_of(from) == to) return a;
+std::string converted(std::string_view a, NumberType from, NumberType to) {
+  if (width_of(from) == to) return std::string(a);
   if (is_float(to)) return fmt::format("({} RNE {})", to_fp(to), a);
   if (is_float(from)) return converted(saturated(a, from, width_of(to)), width_of(to), to);
   if (to == NumberType::int64) return fmt::format("((_ sign_extend 32) {})", a);
@@ -92,12 +130,10 @@ std::string converted(const std::string& a, NumberType from, NumberType to) {
 }
 
 Result<std::string, std::string> operation(const PathGraph::Node& node, NumberType of_operands,
-                                           std::span<const std::string> operands) {
+                                           std::span<const std::string_view> operands) {
   const bool floats = is_float(of_operands);
-  const std::string& a = operands[0];
-  const auto call = [&](std::string_view f) {
-    return fmt::format("({} {})", f, fmt::join(operands, " "));
-  };
+  const std::string_view a = operands[0];
+  const auto call = [&](std::string_view f) { return call_of(f, operands); };
   const auto shift = [&](std::string_view f) {
     return fmt::format("({} {} (bvand {} {}))", f, a, operands[1],
                        literal(node.type, width(node.type) - 1));
@@ -131,24 +167,22 @@ Result<std::string, std::string> operation(const PathGraph::Node& node, NumberTy
   HS_CHECK(false);
 }
 
-std::string if_then_else(std::span<const std::string> cases) {
-  std::string text;
-  for (std::size_t i = 1; i < cases.size(); i += 2)
-    text += fmt::format("(ite {} {} ", cases[i - 1], cases[i]);
-  return text + cases.back() + std::string(cases.size() / 2, ')');
-}
+std::string if_then_else(std::span<const std::string> cases) { return nested_ites(cases); }
 
 std::string junction(std::string_view word, std::span<const std::string> parts) {
   if (parts.empty()) return word == "and" ? "true" : "false";
-  return parts.size() == 1 ? parts[0] : fmt::format("({} {})", word, fmt::join(parts, " "));
+  return parts.size() == 1 ? parts[0] : call_of(word, parts);
 }
 
 Result<std::string, std::string> applied(const PathGraph::Node& n, NumberType of_operands,
                                          std::vector<std::string> operands) {
+  return applied(n, of_operands, std::vector<std::string_view>(operands.begin(), operands.end()));
+}
+
+Result<std::string, std::string> applied(const PathGraph::Node& n, NumberType of_operands,
+                                         std::span<const std::string_view> operands) {
   using Kind = PathGraph::Kind;
-  const auto call = [&](std::string_view f) {
-    return fmt::format("({} {})", f, fmt::join(operands, " "));
-  };
+  const auto call = [&](std::string_view f) { return call_of(f, operands); };
   switch (n.kind) {
     case Kind::truth:
     case Kind::falsity:
@@ -156,13 +190,15 @@ Result<std::string, std::string> applied(const PathGraph::Node& n, NumberType of
     case Kind::literal: return literal(n.type, n.value);
     case Kind::parameter:
     case Kind::object: HS_CHECK(false);
-    case Kind::element: operands.push_back(literal({}, n.value)); [[fallthrough]];
+    case Kind::element:
+      return fmt::format("({} {} {})", symbol(field_function(n)), operands[0],
+                         literal({}, n.value));
     case Kind::field: return call(symbol(field_function(n)));
-    case Kind::has_class: return fmt::format("(= {} {})", call("class-of"), class_symbol(n.name));
+    case Kind::has_class: return "(= " + call("class-of") + ' ' + class_symbol(n.name) + ')';
     case Kind::negation:
     case Kind::conjunction:
     case Kind::disjunction: return call(operator_of(n));
-    case Kind::cases: return if_then_else(operands);
+    case Kind::cases: return nested_ites(operands);
     case Kind::same: return call("=");
     case Kind::equal: return call(is_float(of_operands) ? "fp.eq" : "=");
     case Kind::less: return call(is_float(of_operands) ? "fp.lt" : "bvslt");

@@ -56,14 +56,16 @@ class PathPrinter {
       if (!is_used[i]) continue;
       auto term = term_of(graph_.nodes[i]);
       if (!term) return term;
-      terms_[i] = named(graph_.nodes[i], term.value());
+      terms_[i] = named(graph_.nodes[i], std::move(term).value());
     }
     std::vector<std::string> lines{
         terms_[graph_.tests], terms_[graph_.bounds], symbol(std::string(word(path_.outcome))),
         path_.exception.empty() ? "no-class" : class_symbol(path_.exception),
         graph_.result ? terms_[*graph_.result] : signature_.no_result};
     for (const Function& field : signature_.fields) lines.push_back(final_field(field, all));
-    return fmt::format("{}{}\n", local_.text(), fmt::join(lines, "\n"));
+    std::string text = std::move(local_).text();
+    for (const std::string& line : lines) (text += line) += '\n';
+    return text;
   }
 
  private:
@@ -83,7 +85,7 @@ class PathPrinter {
   }
 
   /// Whether a term gets a name depends on the term alone, so that it has the same text in every path.
-  std::string named(const PathGraph::Node& n, const std::string& term) {
+  std::string named(const PathGraph::Node& n, std::string term) {
     if (n.operands.empty() || n.kind == Kind::negation || n.kind == Kind::same) return term;
     const bool has_ite = n.sort == PathGraph::Sort::reference || n.kind == Kind::has_class ||
                          n.kind == Kind::cases || n.operation == guard::NumberKind::absolute ||
@@ -118,13 +120,12 @@ class PathPrinter {
     return fmt::format("(new {} {})", class_symbol(object.of), object.number);
   }
 
-  [[nodiscard]] Result<std::string, std::string> term_of(const PathGraph::Node& n) const {
+  [[nodiscard]] Result<std::string, std::string> term_of(const PathGraph::Node& n) {
     if (n.kind == Kind::parameter) return symbol(signature_.entry + "$" + escaped(n.name));
     if (n.kind == Kind::object) return object_term(static_cast<std::size_t>(n.value));
-    std::vector<std::string> operands;
-    operands.reserve(n.operands.size());
-    for (const auto operand : n.operands) operands.push_back(terms_[operand]);
-    return applied(n, operands.empty() ? n.type : graph_.nodes[n.operands[0]].type, operands);
+    operands_.clear();
+    for (const auto operand : n.operands) operands_.push_back(terms_[operand]);
+    return applied(n, operands_.empty() ? n.type : graph_.nodes[n.operands[0]].type, operands_);
   }
 
   const Signature& signature_;
@@ -132,19 +133,20 @@ class PathPrinter {
   const PathGraph& graph_;
   LocalTerms local_;
   std::vector<std::string> terms_{graph_.nodes.size()};
+  std::vector<std::string_view> operands_;  // of the node at hand
 };
 
 /// Holds a rendered path with its number until its terms are shared.
 struct PendingPath {
-  std::stringstream pending;
+  std::ostringstream pending;
 };
 
 class SmtWriter final : PendingPath, public Writer {
  public:
-  SmtWriter(const syntax::Program& program, std::ostream& out)
-      : Writer(pending), file_(out), signature_(program) {}
+  SmtWriter(const syntax::Program& program, std::ostream& out, Formulas formulas)
+      : Writer(pending), formulas_(formulas), file_(out), signature_(program) {}
 
-  [[nodiscard]] Formulas formulas() const override { return Formulas::whole; }
+  [[nodiscard]] Formulas formulas() const override { return formulas_; }
   [[nodiscard]] std::string failure() const override { return failure_; }
 
   [[nodiscard]] RenderedPath rendered(const PathFinding& path) const override {
@@ -172,16 +174,16 @@ class SmtWriter final : PendingPath, public Writer {
   }
 
   void write_pending() {
-    std::stringstream path = std::exchange(pending, {});
-    std::string number;
-    if (!failure_.empty() || !std::getline(path, number)) return;
+    const std::string bytes = std::move(pending).str();
+    pending.str({});
+    if (!failure_.empty() || bytes.empty()) return;
+    std::string_view path = bytes;
+    const std::string_view number = take_line(path);
     file_.write(fmt::format("\n; path {}\n", number));
-    shared_.define(path, file_);
+    path = shared_.define(path, file_);
     const std::string prefix = fmt::format("{}/{}/", signature_.entry, number);
-    const auto define_next = [&](const Function& f) {
-      std::string body;
-      std::getline(path, body);
-      body = shared_.resolved(body);
+    const auto define_next = [&](const Function& f) -> const std::string& {
+      const std::string& body = shared_.resolved(take_line(path));
       file_.write(f.definition(prefix, body));
       return body;
     };
@@ -193,7 +195,7 @@ class SmtWriter final : PendingPath, public Writer {
                           fmt::format("(and {} {})", tests.call(prefix), bounds.call(prefix)));
     conditions_.push_back(condition.call(prefix));
     for (Effect& effect : effects_)
-      if (const std::string value = define_next(effect.function); value != effect.otherwise)
+      if (const std::string& value = define_next(effect.function); value != effect.otherwise)
         effect.conditions[value].push_back(conditions_.back());
   }
 
@@ -212,6 +214,7 @@ class SmtWriter final : PendingPath, public Writer {
     file_.end();
   }
 
+  Formulas formulas_;
   SummaryFile file_;
   Signature signature_;
   SharedTerms shared_{signature_.entry + "/t"};
@@ -225,8 +228,9 @@ class SmtWriter final : PendingPath, public Writer {
 
 namespace heapsum::report {
 
-std::unique_ptr<Writer> make_smt_writer(const syntax::Program& program, std::ostream& out) {
-  return std::make_unique<smt::SmtWriter>(program, out);
+std::unique_ptr<Writer> make_smt_writer(const syntax::Program& program, std::ostream& out,
+                                        Formulas formulas) {
+  return std::make_unique<smt::SmtWriter>(program, out, formulas);
 }
 
 }  // namespace heapsum::report

@@ -23,9 +23,12 @@ void SummaryFile::begin_part(std::string prefix) { prefix_ = std::move(prefix); 
 
 void SummaryFile::define_constant(std::string_view name, std::string_view sort,
                                   std::string_view body) {
+  const std::string asserted =
+      fmt::format("(declare-fun {0} () {1}) (assert (= {0} {2}))\n", name, sort, body);
+  if (uses_assertions_) return write(asserted);
   hold(
       without_ite({fmt::format("(define-fun {} () {} {})\n", name, sort, body), std::string(sort)}),
-      fmt::format("(declare-fun {0} () {1}) (assert (= {0} {2}))\n", name, sort, body));
+      asserted);
 }
 
 std::string SummaryFile::without_ite(const Passage& passage) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/report/escape.hpp>
 
+#include <algorithm>
+
 #include "utf8.hpp"
 
 namespace heapsum::report {
@@ -30,6 +32,10 @@ std::string printable(std::string_view text) {
 
 std::string dot_escaped(std::string_view text) {
   constexpr std::size_t kLongestPiece = 4000;  // Graphviz reads at most 16 384 bytes at once
+  const auto is_plain = [](char c) {
+    return c >= ' ' && c <= '~' && c != '"' && c != '\\' && c != '&';
+  };
+  if (text.size() <= kLongestPiece && std::ranges::all_of(text, is_plain)) return std::string(text);
   std::string result;
   std::size_t piece = 0;
   for (const char c : printable(text)) {

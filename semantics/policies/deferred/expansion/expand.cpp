@@ -12,6 +12,12 @@
 namespace heapsum::semantics::deferred {
 namespace {
 
+bool may_have_length(const syntax::Program& program, const guard::TraceView& view, TermId t) {
+  return std::ranges::any_of(view.signature.kinds[view.terms[t].kinds], [&](const guard::Kind& k) {
+    return !k.is_null() && syntax::has_length(program, ClassId(k.of));
+  });
+}
+
 class Expander {
  public:
   Expander(const Machine& machine, Config c, Moment moment)
@@ -50,7 +56,28 @@ class Expander {
     return std::move(made_);
   }
 
+  /// Up to the last array it makes the symbols that `run` makes, so the formulas that it returns are the same.
+  Expansion beside_log() && {
+    guarded_ = 0;
+    for (TermId t = 0; t < view_.term_count(); ++t)
+      if (targets_.may_be(t, t) && may_have_length(program_, view_, t)) guarded_ = t + 1;
+    for (TermId t = 0; t < view_.term_count(); ++t) {
+      if (targets_.may_be(t, t)) add_locations(t);
+      LocationSet& set = made_.sets.emplace_back();
+      if (t < guarded_ || is_written(t)) add_targets(set, guard::yes(), t, targets_.of(t));
+    }
+    lists_references_ = false;
+    for (std::size_t i = 0; i < c_.heap.input_count() && made_.terms[i] < guarded_; ++i)
+      if (constant_at(program_, i) == nullptr) expand_fields(Location::input(i), made_.terms[i]);
+    made_.shared = targets_.finish();
+    return std::move(made_);
+  }
+
  private:
+  [[nodiscard]] bool is_written(TermId t) const {
+    return std::ranges::count(view_.of_write, t, &guard::TraceView::WriteIndex::base) > 0;
+  }
+
   /// A write or read that decides the field if `hits` holds, and those before it miss.
   struct Source {
     Formula hits;
@@ -85,10 +112,11 @@ class Expander {
     for (const auto& [family, members] : families) {
       const Formula has_class =
           families.size() == 1 ? guard::yes() : targets_.among(t, table.set_of(members));
-      const Location l =
-          c_.heap.add_input({.object = Counted<Object>::make(object_of(family, members)),
-                             .exists = terms_.both(targets_.is(t, t, targets_.of(t)), has_class),
-                             .name = nullptr});
+      const Location l = c_.heap.add_input(
+          {.object = Counted<Object>::make(object_of(family, members)),
+           .exists = t < guarded_ ? terms_.both(targets_.is(t, t, targets_.of(t)), has_class)
+                                  : guard::yes(),
+           .name = nullptr});
       locations_[t].add(terms_, has_class, l);
       made_.terms.push_back(t);
     }
@@ -139,7 +167,9 @@ class Expander {
       const auto classes = c_.heap.classes(l);
       const auto of = std::ranges::find_if(
           classes, [&](ClassId one) { return syntax::has_slot(program_, one, f); });
-      if (of == classes.end()) continue;
+      if (of == classes.end() ||
+          (!lists_references_ && syntax::field(program_, *of, f).type.resolved.is_reference()))
+        continue;
       if (l.is_input() || (t != guard::kAbsent &&
                            is_published(view_, t, field_id(program_, view_.signature, *of, f)))) {
         const guard::KindSet holder =
@@ -286,12 +316,26 @@ class Expander {
   Config& c_;
   TermTargets targets_;
   std::vector<LocationSet> locations_;  // by term, if it is fresh or an object
+  TermId guarded_ = guard::kAbsent;     // the locations of the terms before it say when they exist
+  bool lists_references_ = true;
 };
 
 }  // namespace
 
 Expansion expanded(const Machine& machine, Config c, Moment from) {
   return Expander(machine, std::move(c), from).run();
+}
+
+Expansion expanded_beside_log(const Machine& machine, Config c) {
+  guard::TraceView& view = machine.oracle().traces()->view();
+  view.follow(c.trace);
+  const auto is_allocated = [](Location l) { return l.is_object() && !l.is_input(); };
+  const auto* result = c.ended() ? std::get_if<Reference>(&c.outcome().value) : nullptr;
+  bool is_needed = result != nullptr && is_allocated(result->location());
+  for (TermId t = 0; t < view.term_count() && !is_needed; ++t)
+    is_needed = is_allocated(location_of(view, t)) || may_have_length(machine.program(), view, t);
+  if (!is_needed) return {std::move(c), {}, {}};
+  return Expander(machine, std::move(c), Moment::now).beside_log();
 }
 
 }  // namespace heapsum::semantics::deferred
