@@ -151,6 +151,12 @@ Task for_trials(Task task) {
 
 const Mode kLazierSharp{semantics::PolicyName::lazier_sharp, "lazier#"};
 
+/// Lazier# discovers objects later, so a bound on the heap admits other inputs for it.
+std::string caveat_of_lazier_sharp(const Task& task) {
+  if (task.bounds.k == kUnbounded && task.bounds.scope.empty()) return {};
+  return "; where a bound on the input heap applies, it may cover fewer flows";
+}
+
 std::string hint_at_search(const Task& task, const report::Tail& tail) {
   if (tail.complete() || !syntax::has_assumptions(task.program()) || task.searched_for ||
       !task.program().by_contract.empty() || task.settings.merge != explore::Merge::none ||
@@ -165,7 +171,8 @@ std::string hint_at_search(const Task& task, const report::Tail& tail) {
   rival.deadline = task.deadline;
   if (!is_faster(rival, task, tail)) return {};
   return "most paths of this run were excluded; --mode lazier# --invariant search follows only the "
-         "paths that a valid input takes";
+         "paths that a valid input takes" +
+         caveat_of_lazier_sharp(task);
 }
 
 std::string hint_at_aliases(const Task& task, const report::Tail& tail, const RunCost& cost) {
@@ -175,7 +182,8 @@ std::string hint_at_aliases(const Task& task, const report::Tail& tail, const Ru
     lazy.settings.mode = kLazierSharp;
     if (is_faster(lazy, task, tail))
       return "much of this run went into aliases, and dispatch fixes the class of each object "
-             "anyway; --mode lazier# forks on both, and needs no solver for them";
+             "anyway; --mode lazier# forks on both, and needs no solver for them" +
+             caveat_of_lazier_sharp(task);
   }
   // Without a scope, nearly all splits on aliases and on depth are for k.
   if (task.bounds.k == kUnbounded || !task.bounds.scope.empty()) return {};

@@ -2,6 +2,7 @@
 // Explains why policies found different numbers of flows. Lazy and summary must agree at every bound on the heap (design S11).
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,6 +10,7 @@
 #include <heapsum/report/comparison.hpp>
 #include <heapsum/semantics/policy_name.hpp>
 
+#include "comparison/row_words.hpp"
 #include "text/text_layout.hpp"
 
 namespace heapsum::report {
@@ -57,6 +59,29 @@ std::map<std::uint32_t, RowsAtBound> comparable_rows(const Comparison& compariso
     if (row.status == ComparisonRow::Status::finished && row.figures) by_k[row.k].push_back(&row);
   }
   return by_k;
+}
+
+/// Equal counts of flows do not rule this out, and a row that was stopped has no count to compare.
+std::string note_on_coverage(const Comparison& c) {
+  std::map<std::uint32_t, RowsAtBound> by_k;
+  for (const ComparisonRow& row : c.rows)
+    if (row.figures) by_k[row.k].push_back(&row);
+  std::vector<std::string> bounds;
+  std::set<std::string> late;
+  for (const auto& [k, rows] : by_k) {
+    const auto is_bounded = [](const ComparisonRow* row) { return row->figures->meets_heap_bound; };
+    if (std::ranges::none_of(rows, is_bounded) || std::ranges::none_of(rows, discovers_late) ||
+        std::ranges::all_of(rows, discovers_late))
+      continue;
+    bounds.push_back(k_text(k));
+    for (const ComparisonRow* row : rows)
+      if (discovers_late(row)) late.insert(row->name());
+  }
+  if (bounds.empty()) return {};
+  return fmt::format(
+      "a bound on the input heap applied at k {}: {} may cover fewer flows there, so the paths "
+      "and times may be those of a smaller problem (D15 in docs/reference/semantics.md)",
+      fmt::join(bounds, ", "), fmt::join(late, " and "));
 }
 
 std::vector<std::string> flow_differences(const Comparison& comparison) {

@@ -55,6 +55,8 @@ void add_side_by_side(const Comparison& c, const SideBySide::Cells& names, SideB
   for (const std::string& difference : flow_differences(c))
     table.notes.push_back(
         fmt::format("Flows differ in {}, {}", fmt::join(names, ", "), difference));
+  if (const std::string note = note_on_coverage(c); !note.empty())
+    table.notes.push_back(fmt::format("In {}, {}.", fmt::join(names, ", "), note));
 }
 
 bool has_unfinished_row(const Comparison& c) {

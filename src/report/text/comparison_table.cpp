@@ -253,6 +253,7 @@ void write_flows(const Comparison& c, std::ostream& out) {
   } else if (compared) {
     out << "modes that finished at the same k found equally many flows\n";
   }
+  for (const std::string& line : filled(note_on_coverage(c), kLineWidth)) out << line << '\n';
   for (const ComparisonColumn& column : c.columns)
     if (!column.keeps_flows)
       out << fmt::format("the flows of {} are not compared, because its options may change them\n",
