@@ -67,6 +67,7 @@ PartTable::PartTable(const Limits& limits, Stats& stats)
       ranges_(terms_, evaluator_),
       integers_(terms_, IntegerCore::kEffortOfTry, &context_, &stats.counted_work),
       z3_(terms_, limits, &stats.counted_work, &context_),
+      of_turns_(terms_, limits, &stats.counted_work),
       budget_(limits.budget),
       effort_(limits.effort) {}
 
@@ -147,34 +148,49 @@ PartAnswer PartTable::answer(std::span<const Formula> formulas, const ModelPtr& 
     ++stats_->ranges;
     return a;
   }
-  if (needs_effort && has_only_sums(terms_, q.sent) && solve_in_turns(q, a)) return a;
-  return solve_in_bit_vectors(q);
+  if (needs_effort && has_only_sums(terms_, q.sent)) return solve_in_turns(q);
+  return solve_in_bit_vectors(z3_, q);
 }
 
-/// Linear integers and bit vectors take turns, and each turn has four times the effort of the last. The next set starts with the
-/// effort at which the integers have won, so a long sum does not wait for the bit vectors again.
-bool PartTable::solve_in_turns(Question q, PartAnswer& answer) {
-  constexpr unsigned kGrowth = 4, kPartInDoubt = 8, kMostEffort = 10'000;
+/// Bisection, bit vectors and linear integers take turns, and each turn has four times the effort of the last. The next set starts
+/// with the effort at which the integers have won, so a long sum does not wait for the others again.
+///
+/// The limit on effort only cuts this sequence short, so a greater one loses no answer. Bisection takes part only in the brief turns,
+/// and goes on where it has stopped. Each turn of the bit vectors is the same search in a new context, since what Z3 has seen before changes its luck.
+PartAnswer PartTable::solve_in_turns(const Question& q) {
+  constexpr unsigned kGrowth = 4, kPartInDoubt = 8, kMostEffort = 10'000, kNodesOfEffort = 100'000;
   const unsigned whole =
       q.effort(effort_ == 0 ? kMostEffort : effort_) / (q.in_doubt ? kPartInDoubt : 1);
   const unsigned tried =
       std::exchange(first_effort_, std::max(first_effort_ / kGrowth, IntegerCore::kEffortOfTry));
-  for (q.turn = tried; kGrowth * q.turn <= whole && !budget_.is_over(); q.turn *= kGrowth) {
-    answer = solve_in_bit_vectors(q);
-    if (answer.answer != Answer::unknown) return true;
-    if (answer = {}; solve_in_integers(q, kGrowth * q.turn, answer)) {
-      first_effort_ = kGrowth * q.turn;
-      ++stats_->integers;
-      return true;
+  const auto unknowns_of = [this](Formula f) -> const std::vector<Unknown>& { return unknowns(f); };
+  std::optional<SmallRanges::Bisection> boxes = ranges_.bisection(q, unknowns_of);
+  const std::uint64_t steps_of_effort = boxes ? kNodesOfEffort / (nodes_of(boxes->tests) + 1) : 0;
+  bool has_integers = true;
+  Question turn = q;
+  for (turn.turn = tried;; turn.turn *= kGrowth) {
+    PartAnswer a;
+    if (boxes && turn.turn <= kBriefEffort &&
+        take(q, ranges_.go_on(q, *boxes, steps_of_effort * std::min(turn.turn, whole)), a)) {
+      ++stats_->ranges;
+      return a;
     }
-    if (answer.reason != kTooMuchWork) break;
+    of_turns_.restart();
+    if (turn.turn >= whole || !has_integers || budget_.is_over())
+      return solve_in_bit_vectors(of_turns_, q);
+    if (a = solve_in_bit_vectors(of_turns_, turn); a.answer != Answer::unknown) return a;
+    if (a = {}; solve_in_integers(q, std::min(kGrowth * turn.turn, whole), a)) {
+      first_effort_ = std::min(kGrowth * turn.turn, whole);
+      ++stats_->integers;
+      return a;
+    }
+    has_integers = a.reason == kTooMuchWork;
   }
-  return false;
 }
 
-PartAnswer PartTable::solve_in_bit_vectors(const Question& q) {
+PartAnswer PartTable::solve_in_bit_vectors(Z3Core& z3, const Question& q) {
   PartAnswer a;
-  const Found found = z3_.solve_apart(q, a.core);
+  const Found found = z3.solve_apart(q, a.core);
   a.answer = found.answer;
   a.reason = found.reason;
   if (a.answer == Answer::unknown && q.turn != 0) {
@@ -255,7 +271,10 @@ void PartTable::shrink(std::vector<Formula>& core) {
 
 bool PartTable::solve_in_ranges(const Question& q, std::uint64_t most_points, PartAnswer& answer) {
   const auto unknowns_of = [this](Formula f) -> const std::vector<Unknown>& { return unknowns(f); };
-  SmallRanges::Result found = ranges_.solve(q, unknowns_of, most_points);
+  return take(q, ranges_.solve(q, unknowns_of, most_points), answer);
+}
+
+bool PartTable::take(const Question& q, SmallRanges::Result found, PartAnswer& answer) {
   if (found.model) return fits(q, found.model, answer);
   if (found.core.empty()) return false;
   answer = {Answer::unsat, {}, std::move(found.core)};

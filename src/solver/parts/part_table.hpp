@@ -57,8 +57,9 @@ class PartTable {
   bool balance(const Question& q, const guard::ModelPtr& base, PartAnswer& answer);
   bool solve_without_overflow(const Question& q, std::size_t sums, PartAnswer& answer);
   bool solve_in_integers(const Question& q, unsigned effort, PartAnswer& answer);
-  bool solve_in_turns(Question q, PartAnswer& answer);
-  PartAnswer solve_in_bit_vectors(const Question& q);
+  PartAnswer solve_in_turns(const Question& q);
+  PartAnswer solve_in_bit_vectors(Z3Core& z3, const Question& q);
+  bool take(const Question& q, SmallRanges::Result found, PartAnswer& answer);
   bool refute_without_unneeded(const Question& q, std::vector<guard::Formula>& core);
   bool refute(std::vector<guard::Formula> formulas, std::vector<guard::Formula>& core);
   void shrink(std::vector<guard::Formula>& core);
@@ -75,7 +76,7 @@ class PartTable {
   SmallRanges ranges_;
   SharedContext context_;
   IntegerCore integers_;
-  Z3Core z3_;
+  Z3Core z3_, of_turns_;
   Budget budget_;
   unsigned effort_;                                    // as in Limits
   unsigned first_effort_ = IntegerCore::kEffortOfTry;  // of the next try in linear integers

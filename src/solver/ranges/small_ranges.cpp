@@ -27,24 +27,77 @@ bool step(std::vector<std::int64_t>& values, std::span<const Boxes::Side> box) {
 
 }  // namespace
 
-SmallRanges::Result SmallRanges::solve(const Question& q, const SmallSets::UnknownsOf& unknowns_of,
-                                       std::uint64_t most_points) {
-  std::vector<Boxes::Side> box;
-  std::vector<guard::Formula> bounding;
+std::optional<SmallRanges::Bisection> SmallRanges::confined(
+    const Question& q, const SmallSets::UnknownsOf& unknowns_of,
+    const std::function<bool(std::uint64_t span)>& admits) {
+  Bisection all{.boxes = {{}}};
   for (const Unknown u : q.unknowns) {
-    if (!u.is_number() || guard::is_float(u.type())) return {};
+    if (!u.is_number() || guard::is_float(u.type())) return std::nullopt;
     Boxes::Side side{u, guard::range_of(u.type())};
     for (const guard::Formula f : q.sent) {
       if (unknowns_of(f) != std::vector{u}) continue;
       const std::uint64_t before = span_of(side.range);
       narrow(side, f);
-      if (span_of(side.range) < before) bounding.push_back(f);
+      if (span_of(side.range) < before) all.core.push_back(f);
     }
-    if (span_of(side.range) >= most_points) return {};
-    most_points /= span_of(side.range) + 1;
-    box.push_back(side);
+    if (!admits(span_of(side.range))) return std::nullopt;
+    all.boxes[0].push_back(side);
   }
-  return try_each(q, box, std::move(bounding));
+  return all;
+}
+
+SmallRanges::Result SmallRanges::solve(const Question& q, const SmallSets::UnknownsOf& unknowns_of,
+                                       std::uint64_t most_points) {
+  std::optional<Bisection> all = confined(q, unknowns_of, [&](std::uint64_t span) {
+    if (span >= most_points) return false;
+    most_points /= span + 1;
+    return true;
+  });
+  return all ? try_each(q, all->boxes[0], std::move(all->core)) : Result{};
+}
+
+std::optional<SmallRanges::Bisection> SmallRanges::bisection(
+    const Question& q, const SmallSets::UnknownsOf& unknowns_of) {
+  constexpr std::uint64_t kWidestSpan = 65'535;
+  std::optional<Bisection> all =
+      confined(q, unknowns_of, [](std::uint64_t span) { return span <= kWidestSpan; });
+  if (all)
+    std::ranges::copy_if(q.sent, std::back_inserter(all->tests),
+                         [&](guard::Formula f) { return unknowns_of(f).size() > 1; });
+  return all;
+}
+
+/// It fixes one unknown after the other, so the last ones are only halved along the values that can still fit.
+SmallRanges::Result SmallRanges::go_on(const Question& q, Bisection& search,
+                                       std::uint64_t most_steps) {
+  const auto note = [&](guard::Formula f) {
+    if (std::ranges::count(search.core, f) == 0) search.core.push_back(f);
+  };
+  for (std::uint64_t step = 0; step < most_steps && !search.boxes.empty(); ++step) {
+    std::vector<Boxes::Side>& box = search.boxes.back();
+    const auto refuting = std::ranges::find_if(search.tests, [&](guard::Formula f) {
+      return ++evaluations, boxes_.truth(f, box) == Boxes::Truth::no;
+    });
+    const auto wide =
+        std::ranges::find_if(box, [](const auto& side) { return span_of(side.range) > 0; });
+    if (refuting != search.tests.end()) {
+      note(*refuting);
+      search.boxes.pop_back();
+    } else if (wide != box.end()) {
+      const auto at = static_cast<std::size_t>(wide - box.begin());
+      const std::int64_t middle = std::midpoint(wide->range.least, wide->range.greatest);
+      std::vector<Boxes::Side> lower = box;
+      lower[at].range.greatest = middle;
+      box[at].range.least = middle + 1;
+      search.boxes.push_back(std::move(lower));
+    } else {
+      Result point = try_each(q, box, {});
+      if (point.model) return point;
+      note(point.core[0]);
+      search.boxes.pop_back();
+    }
+  }
+  return {nullptr, search.boxes.empty() ? search.core : std::vector<guard::Formula>{}};
 }
 
 /// Cuts from both ends what intervals show `f` to exclude, and leaves at least one value.
