@@ -84,7 +84,7 @@ Output::Output(const std::string& file)
 Output::~Output() = default;
 
 std::string Output::failure() const {
-  if (file_ && was_read(file_name_)) return "it is an input, and would be overwritten";
+  if (file_ && was_read(file_name_)) return std::string(kIsInput);
   return file_ && file_->error() != 0 ? std::strerror(file_->error()) : "";
 }
 

@@ -31,21 +31,6 @@ fs::path folder_around(const fs::path& file) {
   return file.has_parent_path() ? file.parent_path() : ".";
 }
 
-/// Follows symbolic links, also to a file that does not exist yet. Returns nothing for a descriptor, such as /dev/stdout.
-std::optional<fs::path> behind_links(fs::path file) {
-  constexpr int kMostLinks = 40;
-  for (int n = 0; n <= kMostLinks; ++n) {
-    std::error_code no_link;
-    const fs::path next = fs::read_symlink(file, no_link);
-    if (no_link) return file;
-    struct statfs system {};
-    if (statfs(folder_around(file).c_str(), &system) == 0 && system.f_type == PROC_SUPER_MAGIC)
-      return {};
-    file = file.parent_path() / next;
-  }
-  return {};
-}
-
 /// Calls `create` with hidden names beside the file until one is free. Returns that name, or an empty one after a failure.
 std::string create_beside(const fs::path& file, const auto& create) {
   for (int n = 0;; ++n) {
@@ -87,6 +72,20 @@ void copy_rights(const fs::path& from, const struct stat& old, int to) {
 }
 
 }  // namespace
+
+std::optional<fs::path> behind_links(fs::path file) {
+  constexpr int kMostLinks = 40;
+  for (int n = 0; n <= kMostLinks; ++n) {
+    std::error_code no_link;
+    const fs::path next = fs::read_symlink(file, no_link);
+    if (no_link) return file;
+    struct statfs system {};
+    if (statfs(folder_around(file).c_str(), &system) == 0 && system.f_type == PROC_SUPER_MAGIC)
+      return {};
+    file = file.parent_path() / next;
+  }
+  return {};
+}
 
 StagedFile::StagedFile(const std::string& name) : target_(name), buffer_(kStageBuffer) {
   setp(buffer_.data(), buffer_.data() + buffer_.size());

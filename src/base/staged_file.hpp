@@ -4,12 +4,19 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <streambuf>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace heapsum {
+
+/// The reason why an output does not replace a file that the run has read.
+inline constexpr std::string_view kIsInput = "it is an input, and would be overwritten";
+
+/// Follows symbolic links, also to a file that does not exist yet. Returns nothing for a descriptor, such as /dev/stdout.
+std::optional<std::filesystem::path> behind_links(std::filesystem::path file);
 
 class StagedFile : public std::streambuf {
  public:

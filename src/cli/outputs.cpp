@@ -15,6 +15,7 @@
 #include "colours.hpp"
 #include "exit_codes.hpp"
 #include "interrupt.hpp"
+#include "output_kinds.hpp"
 
 namespace heapsum::cli {
 
@@ -29,12 +30,20 @@ std::string cannot_write(const std::string& file, const std::string& why) {
 }  // namespace
 
 Result<OutputPtr, std::string> open_output(const std::string& file,
-                                           const std::vector<std::string>& inputs) {
+                                           const std::vector<std::string>& inputs,
+                                           const OutputKind& kind) {
   std::ranges::for_each(inputs, note_read);
+  if (const std::string why = obstacle_to_replacing(file, kind); !why.empty())
+    return Failure{cannot_write(file, why)};
   auto output = std::make_unique<Output>(file);
   if (const std::string why = output->failure(); !why.empty())
     return Failure{cannot_write(file, why)};
   return output;
+}
+
+Result<OutputPtr, std::string> open_new_baseline(const options::Labels& labels) {
+  allow_update(labels.baseline);
+  return open_output(labels.new_baseline, {}, baseline_output());
 }
 
 std::unique_ptr<report::Writer> path_writer(const options::Run& options,

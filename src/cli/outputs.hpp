@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Files and folders that results go to. They are opened before any work is done for them, and none is one that the
-// result is made from.
+// Files and folders that results go to. They are opened before any work is done for them, and none replaces a file of
+// the user's (base/replacing.hpp).
 #pragma once
 
 #include <functional>
@@ -10,6 +10,7 @@
 #include <vector>
 
 #include <heapsum/base/files.hpp>
+#include <heapsum/base/replacing.hpp>
 #include <heapsum/base/result.hpp>
 #include <heapsum/options/options.hpp>
 #include <heapsum/report/writers.hpp>
@@ -21,7 +22,11 @@ using OutputPtr = std::unique_ptr<Output>;
 /// Standard output where no name is given. `inputs`: files that are read; some may be no files. Errors are ready to
 /// print.
 Result<OutputPtr, std::string> open_output(const std::string& file,
-                                           const std::vector<std::string>& inputs);
+                                           const std::vector<std::string>& inputs,
+                                           const OutputKind& kind = {});
+
+/// Opens the file of --write-baseline, which may be that of --baseline.
+Result<OutputPtr, std::string> open_new_baseline(const options::Labels& labels);
 
 /// -q suppresses this report.
 template <typename Kind>

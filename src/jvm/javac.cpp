@@ -103,8 +103,10 @@ cage::Command javac_command(const Compilation& what, const std::vector<std::stri
   std::vector<std::string>& words = javac.words;
   for (const std::string& option : for_jvm) words.push_back(has_launcher ? "-J" + option : option);
   if (!has_launcher) words.insert(words.end(), {"-m", "jdk.compiler/com.sun.tools.javac.Main"});
-  words.insert(words.end(), {"-proc:none", "-encoding", "UTF-8", "-d", what.into, "-cp",
-                             fmt::format("{}", fmt::join(parts_of(what.class_path), ":"))});
+  // Without a processor path of its own, javac loads plug-ins from the class path, even with -proc:none.
+  words.insert(words.end(),
+               {"-proc:none", "-processorpath", "", "-encoding", "UTF-8", "-d", what.into, "-cp",
+                fmt::format("{}", fmt::join(parts_of(what.class_path), ":"))});
   words.insert(words.end(), what.options.begin(), what.options.end());
   words.insert(words.end(), what.sources.begin(), what.sources.end());
   return javac;

@@ -18,6 +18,9 @@ namespace heapsum::jml {
 std::string renumbered(std::string_view class_file,
                        const std::function<std::uint32_t(std::uint32_t)>& line);
 
+/// With one more string in its constant pool.
+std::string with_constant(std::string_view class_file, std::string_view text);
+
 /// For javac alone: nothing is private, a class may extend it, and it has a constructor without parameters.
 std::string opened(std::string_view class_file);
 

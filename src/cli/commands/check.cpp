@@ -15,7 +15,6 @@
 #include <heapsum/apps/check/invariants.hpp>
 #include <heapsum/apps/testgen/counterexamples.hpp>
 #include <heapsum/base/files.hpp>
-#include <heapsum/base/read_files.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/jvm/time_limits.hpp>
 #include <heapsum/report/writers.hpp>
@@ -82,7 +81,9 @@ bool draw(const CheckFindings& f, const std::string& folder) {
     path.outcome = d.kind;
     path.where = d.where;
     path.heap = d.heap;
-    Output out(fmt::format("{}/defect-{}.dot", folder, i + 1));
+    const auto opened = open_output(fmt::format("{}/defect-{}.dot", folder, i + 1), {});
+    if (!opened) return complain(opened.error(), kDone) != kDone;
+    Output& out = *opened.value();
     const auto writer = report::make_dot_writer(out.stream());
     writer->path(path);
     writer->end({});
@@ -224,8 +225,7 @@ struct CheckOutputs {
 Result<CheckOutputs, std::string> open_with_baseline(const options::Check& options) {
   auto reports = open_outputs(options);
   if (!reports) return Failure{reports.error()};
-  allow_update(options.labels.baseline);
-  auto baseline = open_output(options.labels.new_baseline, {options.what.program});
+  auto baseline = open_new_baseline(options.labels);
   if (!baseline) return Failure{baseline.error()};
   return CheckOutputs{std::move(reports).value(), std::move(baseline).value()};
 }

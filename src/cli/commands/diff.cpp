@@ -13,6 +13,7 @@
 #include "../budget/run_budget.hpp"
 #include "../exit_codes.hpp"
 #include "../interrupt.hpp"
+#include "../output_kinds.hpp"
 #include "../outputs.hpp"
 #include "../progress.hpp"
 
@@ -62,7 +63,7 @@ int diff_program(const options::Diff& options, diff::Settings how, RunBudget& bu
   if (!opened) return complain(opened.error(), kUsage);
   OutputPtr certificate;
   if (!options.certificate.empty()) {
-    auto file = open_output(options.certificate, {options.what.program});
+    auto file = open_output(options.certificate, {options.what.program}, certificate_output());
     if (!file) return complain(file.error(), kUsage);
     certificate = std::move(file).value();
     how.certificate = &certificate->stream();
@@ -83,7 +84,7 @@ int diff_program(const options::Diff& options, diff::Settings how, RunBudget& bu
 
 /// A failure is printed, and changes no exit code: the reports have the program too.
 void write_counterexample(const report::RandomDiffFindings::Counterexample& found) {
-  const auto file = open_output(found.findings.file, {});
+  const auto file = open_output(found.findings.file, {}, disagreement_output());
   if (!file) {
     complain(file.error(), kFound);
     return;

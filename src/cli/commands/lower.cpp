@@ -9,6 +9,7 @@
 #include <heapsum/syntax/print.hpp>
 
 #include "../exit_codes.hpp"
+#include "../output_kinds.hpp"
 #include "../outputs.hpp"
 
 namespace heapsum::cli {
@@ -21,7 +22,7 @@ int run_lower(const options::Lower& options) {
                     kUsage);
   const auto target = programs::read(options.what, 0);
   if (!target) return complain(target.error(), kBadInput);
-  const auto opened = open_output(options.output, {options.what.program});
+  const auto opened = open_output(options.output, {options.what.program}, lowered_output());
   if (!opened) return complain(opened.error(), kUsage);
   Output& out = *opened.value();
   if (options.list_unsupported) {

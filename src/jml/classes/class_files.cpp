@@ -132,6 +132,10 @@ std::string renumbered(std::string_view class_file,
   });
 }
 
+std::string with_constant(std::string_view class_file, std::string_view text) {
+  return changed(class_file, [&](RawClass& c) { c.add_text(text); });
+}
+
 std::string opened(std::string_view class_file) {
   return changed(class_file, [](RawClass& c) {
     constexpr std::size_t kOpen = ~(RawClass::kPrivate | RawClass::kFinal);

@@ -28,11 +28,10 @@ namespace fs = std::filesystem;
 namespace {
 
 /// Changes with the format of entries, and with the options that compile() adds.
-constexpr std::string_view kCacheFormat = "heapsum 1";
+constexpr std::string_view kCacheFormat = "heapsum 2";
 // Beyond these limits, hashing costs a good part of what javac does.
 constexpr std::size_t kMostNames = 20'000;
 constexpr std::uintmax_t kMostHashed = std::uintmax_t{128} << 20;
-constexpr const char* kPlugIns = "META-INF/services/com.sun.source.util.Plugin";
 
 bool can_be_package(const std::string& name) {
   return std::ranges::all_of(name, [](unsigned char c) {
@@ -62,8 +61,7 @@ class InputHasher {
     const fs::path whole = fs::canonical(part, missing);
     digest_.add(missing ? "no part" : "part");
     if (missing || !parts_.insert(whole).second) return true;
-    if (!fs::is_directory(whole, missing)) return add_jar(part);
-    return !fs::exists(whole / kPlugIns, missing) && add_package(whole, "");
+    return fs::is_directory(whole, missing) ? add_package(whole, "") : add_jar(part);
   }
 
   /// Of a source and a class file of the same name, javac takes the newer one.
@@ -110,7 +108,7 @@ class InputHasher {
     if (!add_file(file, file.extension().string())) return false;
     const std::unique_ptr<zip_t, decltype(&zip_discard)> jar(
         zip_open(file.c_str(), ZIP_RDONLY, nullptr), &zip_discard);
-    if (!jar || zip_name_locate(jar.get(), kPlugIns, 0) >= 0) return false;
+    if (!jar) return false;
     for (zip_int64_t i = zip_get_num_entries(jar.get(), 0); i > 0; --i) {
       const char* name = zip_get_name(jar.get(), static_cast<zip_uint64_t>(i - 1), 0);
       if (name != nullptr && is_source_or_class(name)) found_[name].emplace_back();

@@ -13,8 +13,7 @@ namespace heapsum::jvm {
 std::string jdk_key(const std::string& home, std::string_view subject);
 
 /// Covers the JDK, the options, the sources, and each source, class file and jar that javac could find through the class
-/// path. The folders that these lie in do not count. The key is empty where the class path is too large to hash, or has a
-/// compiler plug-in, which may read anything.
+/// path. The folders that these lie in do not count. The key is empty where the class path is too large to hash.
 std::string compilation_key(const Compilation& what);
 
 }  // namespace heapsum::jvm

@@ -68,8 +68,9 @@ std::string shown_method(const std::string& method, const std::string& internal_
 /// Clauses that call what is not pure. Complaints to print; empty: there are none.
 std::string impure_calls(const Contracted& source, classfile::ClassPath& classes);
 
-/// Methods that are called pure and whose code may change something. A sentence for each.
-std::vector<std::string> unproved_purity(const Contracted& source, classfile::ClassPath& classes);
+/// Methods that are called pure and whose code may change something. Each concerns the entries that run the method.
+std::vector<jml::NotChecked> unproved_purity(const Contracted& source,
+                                             classfile::ClassPath& classes);
 
 /// Of a clause as its text says: "ensures \\result > 0". A statement in a body is an assertion.
 syntax::Duty duty_of(std::string_view text);

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/files.hpp>
+#include <heapsum/base/replacing.hpp>
 #include <heapsum/jml/class_files.hpp>
 #include <heapsum/programs/java_subject.hpp>
 
@@ -18,6 +19,25 @@
 namespace heapsum::programs {
 
 namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::string_view kMarkOfWoven = "Made by heapsum weave";
+
+bool has_mark_of_woven(std::string_view bytes) {
+  return bytes.find(kMarkOfWoven) != std::string_view::npos;
+}
+
+/// Releases up to 0.9 marked no class, so the runtime of the contracts stands for their whole folder.
+OutputKind woven_output(const fs::path& folder) {
+  const fs::path runtime = folder / "heapsum/Jml.class";
+  OutputKind marked{.name = "a woven class", .is_earlier_output = has_mark_of_woven};
+  if (!obstacle_to_replacing(runtime, marked).empty())
+    marked.is_earlier_output = [](std::string_view) { return true; };
+  return marked;
+}
+
+}  // namespace
 
 std::string JavaSubject::read_contracts() {
   if (!contracted_.empty())
@@ -40,8 +60,7 @@ std::string JavaSubject::read_contracts() {
   }
   for (Contracted& file : contracted_) {
     if (std::string wrong = impure_calls(file, classes_); !wrong.empty()) return wrong;
-    for (std::string& one : unproved_purity(file, classes_))
-      file.woven.not_checked.push_back({{}, {}, std::move(one)});
+    std::ranges::move(unproved_purity(file, classes_), std::back_inserter(file.woven.not_checked));
   }
   if (contracted_.empty() || !wanted_.supposed.empty()) return {};
   for (const std::string& name : contracted_[0].checked_elsewhere) std::erase(own, name);
@@ -79,6 +98,12 @@ std::vector<RegionOf> JavaSubject::regions() const {
 
 Result<std::size_t, std::string> JavaSubject::write_woven(const std::string& folder) const {
   const std::vector<std::string> all = class_files_in(scratch_->path());
+  const OutputKind kind = woven_output(folder);
+  for (const std::string& file : all) {
+    const std::string to = folder / fs::path(file).lexically_relative(scratch_->path());
+    if (const std::string why = obstacle_to_replacing(to, kind); !why.empty())
+      return Failure{std::string(WriteFailure(to, why).what())};
+  }
   for (const std::string& file : all) {
     const auto bytes = read_file(file);
     if (!bytes) return Failure{bytes.error()};
@@ -88,7 +113,8 @@ Result<std::size_t, std::string> JavaSubject::write_woven(const std::string& fol
       const jml::Clause* clause = of != nullptr ? of->woven.clause(line) : nullptr;
       return clause != nullptr ? clause->place.line : line;
     };
-    write_file(folder / name, jml::renumbered(bytes.value(), as_written));
+    write_file(folder / name,
+               jml::with_constant(jml::renumbered(bytes.value(), as_written), kMarkOfWoven));
   }
   return all.size();
 }

@@ -2,6 +2,7 @@
 // What clauses call must change nothing: that is said where a method is declared, and looked for in its code.
 #include <algorithm>
 #include <cctype>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -39,6 +40,26 @@ bool may_change(const Contracted& source, const classfile::ClassFile& file,
     const jml::Declared* d = called == nullptr ? nullptr : declared(source, *called);
     return d != nullptr && !d->is_pure;
   });
+}
+
+/// The method also has the code of its clauses, whose lines come after those of the source.
+jml::NotChecked note_on_purity(const Contracted& source, const jml::Declared& d,
+                               const classfile::Method& m) {
+  std::set<std::uint32_t> lines;
+  for (const classfile::LineNumber& at : m.code->line_numbers)
+    if (at.line != 0 && source.woven.clause(at.line) == nullptr) lines.insert(at.line);
+  const std::uint32_t first = lines.empty() ? 0 : *lines.begin();
+  const std::string location = fmt::format("{}:{}", source.source.name(), first);
+  return {.type = d.type,
+          // With its descriptor it names no entry, so its lines alone tell it from its overloads.
+          .method = first == 0 ? "" : d.name + std::string(m.descriptor),
+          .what = fmt::format("{}: not checked: that {} is pure: it writes to the heap, or calls a "
+                              "method that is not pure",
+                              location, d.name),
+          .lost = jml::Lost::check,
+          .location = location,
+          .first_line = first,
+          .last_line = lines.empty() ? 0 : *lines.rbegin()};
 }
 
 /// Calls of a class's methods, and the clauses that make them.
@@ -115,8 +136,9 @@ std::string impure_calls(const Contracted& source, classfile::ClassPath& classes
   return calls.complaints();
 }
 
-std::vector<std::string> unproved_purity(const Contracted& source, classfile::ClassPath& classes) {
-  std::vector<std::string> all;
+std::vector<jml::NotChecked> unproved_purity(const Contracted& source,
+                                             classfile::ClassPath& classes) {
+  std::vector<jml::NotChecked> all;
   if (source.is_specification())
     return all;  // each declared method is checked, or taken at its word
   for (const std::string& name : source.classes) {
@@ -127,10 +149,7 @@ std::vector<std::string> unproved_purity(const Contracted& source, classfile::Cl
       for (const jml::Declared& d : source.woven.methods)
         if (m.code && d.is_pure && d.type == source.name_in(name) && d.name == m.name &&
             d.parameters == m.type->parameters.size() && may_change(source, file, m))
-          all.push_back(
-              fmt::format("{}:{}: not checked: that {} is pure: it writes to the heap, or calls a "
-                          "method that is not pure",
-                          source.source.name(), m.code->line_of(0).value_or(0), d.name));
+          all.push_back(note_on_purity(source, d, m));
   }
   return all;
 }

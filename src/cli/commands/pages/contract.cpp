@@ -12,6 +12,7 @@
 #include "../../budget/run_budget.hpp"
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
+#include "../../output_kinds.hpp"
 #include "../../outputs.hpp"
 #include "../../progress.hpp"
 
@@ -33,7 +34,7 @@ std::string not_a_source(const std::string& program) {
 int run_invariants(const options::Contract& options) {
   if (!has_extension(options.what.program, ".java"))
     return complain(not_a_source(options.what.program), kBadInput);
-  const auto opened = open_output(options.output, {options.what.program});
+  const auto opened = open_output(options.output, {options.what.program}, contract_output());
   if (!opened) return complain(opened.error(), kUsage);
   Output& out = *opened.value();
   check::Settings how{.how = options.how, .trust = jvm::Trust::off};
@@ -82,7 +83,7 @@ int run_contract(const options::Contract& options) {
   for (const programs::Target& target : all.methods)
     if (const auto bounds = task::bounds_of(how, target.program); !bounds)
       return complain(bounds.error(), kUsage);
-  const auto opened = open_output(options.output, {options.what.program});
+  const auto opened = open_output(options.output, {options.what.program}, contract_output());
   if (!opened) return complain(opened.error(), kUsage);
   Output& out = *opened.value();
   budget.attach(how.budget);
