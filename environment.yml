@@ -17,6 +17,7 @@ dependencies:
   - libzip
   - nlohmann_json
   - openssl
+  - pugixml
   - range-v3
   - z3-solver
   - zlib

@@ -3,14 +3,16 @@
 #include <fmt/format.h>
 #include <seccomp.h>
 #include <zipconf.h>
+#include <pugixml.hpp>
 
 #include "texts/texts.hpp"
 
 namespace heapsum::options {
 
 std::string java_libraries() {
-  return fmt::format("libzip {}, libseccomp {}.{}.{}", LIBZIP_VERSION, SCMP_VER_MAJOR,
-                     SCMP_VER_MINOR, SCMP_VER_MICRO);
+  return fmt::format("libzip {}, libseccomp {}.{}.{}, pugixml {}.{}", LIBZIP_VERSION,
+                     SCMP_VER_MAJOR, SCMP_VER_MINOR, SCMP_VER_MICRO, PUGIXML_VERSION / 1000,
+                     PUGIXML_VERSION % 1000 / 10);
 }
 
 }  // namespace heapsum::options

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/programs/deadline.hpp>
+#include <heapsum/programs/selection.hpp>
 #include <heapsum/programs/target_list.hpp>
 #include <heapsum/programs/text.hpp>
 
@@ -56,6 +57,27 @@ std::string unused_option(const Wanted& wanted, const Targets& all) {
   return {};
 }
 
+/// Returns a pattern of --include that matches only members in which no caller starts, such as private ones; null if there is none.
+const std::string* pattern_without_entry(const Project& project, const Entries& all) {
+  const Wanted& wanted = project.wanted();
+  const Selection selection(wanted);
+  const auto has_entry = [&](const std::string& pattern) {
+    const Selection one = Selection::of_pattern(pattern);
+    const auto is_whole_or_excluded = [&](const std::string& name) {
+      return one.has(name, "") ||
+             std::ranges::any_of(file_of(project.class_path(), name)->methods, [&](const auto& m) {
+               const std::string method = std::string(m.name).append(m.descriptor);
+               return one.has(name, method) && selection.excludes(name, method);
+             });
+    };
+    return std::ranges::any_of(all.methods,
+                               [&](const Entry& e) { return one.has(e.owner, e.method); }) ||
+           std::ranges::any_of(project.all_classes(), is_whole_or_excluded);
+  };
+  const auto at = std::ranges::find_if_not(wanted.include, has_entry);
+  return at == wanted.include.end() ? nullptr : &*at;
+}
+
 TargetList list_of_entries(const std::shared_ptr<Project>& project, const std::string& first,
                            Entries entries) {
   const auto target = [project, methods = entries.methods](
@@ -97,6 +119,15 @@ Result<TargetList, std::string> java_targets(const Wanted& wanted, const std::st
         "--entry C.m\n",
         wanted.program,
         project.is_single() ? "class " + classfile::java_name(project.files()[0]) : "it")};
+  // With a part that is left out, the verdict is open anyway.
+  const bool is_whole = wanted.all_classes && !wanted.is_ours && wanted.entry.empty() &&
+                        of_class.empty() && all.left_out.empty();
+  if (const std::string* pattern =
+          is_whole && !budget.is_expired() ? pattern_without_entry(project, all) : nullptr)
+    return Failure{fmt::format(
+        "heapsum: error: --include '{}' matches no method to start in\n  hint: include a method "
+        "that calls it, or name a private one with --entry\n",
+        *pattern)};
   TargetList list = list_of_entries(opened.value(), project.files()[0], std::move(all));
   list.took = Clock::now() - begin;
   return list;

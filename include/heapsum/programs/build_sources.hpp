@@ -10,6 +10,12 @@
 
 namespace heapsum::programs {
 
+/// A pom that cannot be read has this name among the parts of a project that are left out.
+inline constexpr const char* kPom = "pom.xml";
+
+/// Says why modules may be missing from the build at this root, once for each pom that cannot be read.
+std::vector<std::string> unread_poms(const std::string& root);
+
 /// Replaces the root of a build by the Java source folders of its modules, and a class path file by its entries. The
 /// dependencies of the build join the class path. The error is ready to print.
 Result<Wanted, std::string> with_build_sources(const Wanted& wanted);

@@ -15,9 +15,12 @@ namespace heapsum::programs {
 class Selection {
  public:
   explicit Selection(const Wanted& wanted);
+  /// Returns the selection that includes just this.
+  static Selection of_pattern(const std::string& pattern);
 
   [[nodiscard]] bool is_all() const { return include_.empty() && exclude_.empty(); }
-  /// `method` may have a descriptor.
+  /// `method` may have a descriptor. Without one it stands for any overload, so a pattern for one of them includes it, and does not
+  /// exclude it.
   [[nodiscard]] bool has(std::string_view internal_class, std::string_view method) const;
   /// A pattern of --exclude matches.
   [[nodiscard]] bool excludes(std::string_view internal_class, std::string_view method) const;
@@ -30,5 +33,10 @@ class Selection {
  private:
   std::vector<std::string> include_, exclude_;
 };
+
+/// Returns "shop.Cart.add" for a pattern such as shop/Cart.add(int). It also takes the name of a class or a method.
+std::string plain_name_of(std::string_view pattern);
+/// Returns "(int,Entry)" for "m(ILjava/util/Map$Entry;)V"; empty if the method has no descriptor.
+std::string parameters_of(std::string_view method);
 
 }  // namespace heapsum::programs

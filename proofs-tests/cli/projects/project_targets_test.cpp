@@ -63,7 +63,8 @@ TEST(Project, AFolderOfSourcesIsCheckedWithPathsFromItsRoot) {
             Places{"my src/shop/Util.java:3"});
   EXPECT_EQ(defects(folder, "'my src' --entry Price.each"), Places{"my src/shop/Price.java:3"});
   EXPECT_EQ(defects(folder, "'my src' --class shop.Price"), Places{"my src/shop/Price.java:3"});
-  EXPECT_TRUE(ends(folder.run("heapsum check 'my src' --include sho"), 2, "leave no method"));
+  EXPECT_TRUE(ends(folder.run("heapsum check 'my src' --include sho"), 2, "nearest names: shop"));
+  EXPECT_TRUE(ends(folder.run("heapsum check 'my src' --exclude shop"), 2, "leave no method"));
   EXPECT_TRUE(ends(folder.run("heapsum check 'my src' --entry each"), 2, "--entry C.each"));
   const std::string line = "heapsum check 'my src' --replay off --max-work 1000000 -v -j ";
   EXPECT_EQ(folder.run(line + "1").out, folder.run(line + "4").out);

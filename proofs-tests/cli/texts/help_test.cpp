@@ -149,7 +149,7 @@ TEST(Version, SaysWhatItIsBuiltWith) {
   EXPECT_TRUE(run.out.starts_with("heapsum ")) << run.out;
   for (const char* part :
        {"(Z3 " Z3_FULL_VERSION ")", "fmt ", "CLI11 2.", "nlohmann-json 3.", "Boost 1.", "libzip 1.",
-        "zlib 1.", "libseccomp 2.", "released 20", "built by "})
+        "zlib 1.", "libseccomp 2.", "pugixml 1.", "released 20", "built by "})
     EXPECT_NE(run.out.find(part), std::string::npos) << part << "\n" << run.out;
   EXPECT_EQ(run.out.find("  "), std::string::npos) << run.out;
 }

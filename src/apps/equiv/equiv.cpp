@@ -10,6 +10,7 @@
 
 #include <heapsum/assumptions/ground.hpp>
 #include <heapsum/cluster/job.hpp>
+#include <heapsum/programs/build_sources.hpp>
 
 #include "edits/outward.hpp"
 #include "ledger/ledger.hpp"
@@ -122,6 +123,8 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
   if (!versions) return Failure{versions.error()};
   all.versions = versions.value();
   all.versions->sources = checkout.value().scratch;
+  for (const std::string& why : checkout.value().unread_poms)
+    all.versions->unread.push_back({programs::kPom, why});
   for (const std::string& field : settings.ignored)
     if (!all.versions->has_field(field))
       return Failure{Error{

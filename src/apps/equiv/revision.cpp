@@ -186,7 +186,10 @@ Result<Checkout, std::string> checked_out(const Sources& given, cluster::Job* jo
     share_version(*job, "old", old.value());
     share_version(*job, "new", now.value());
   }
-  return Checkout{scratch, with_versions(given, old.value(), now.value())};
+  std::vector<std::string> unread = programs::unread_poms(path);
+  for (const std::string& why : programs::unread_poms(copy.program))
+    unread.push_back(fmt::format("in {}, {}", given.revision, why));
+  return Checkout{scratch, with_versions(given, old.value(), now.value()), std::move(unread)};
 }
 
 }  // namespace heapsum::equiv

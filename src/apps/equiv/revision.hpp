@@ -13,7 +13,8 @@ namespace heapsum::equiv {
 
 struct Checkout {
   std::shared_ptr<const cage::Scratch> scratch{};  // has the old files
-  Sources sources{};  // the old version uses no source of the working tree
+  Sources sources{};                       // the old version uses no source of the working tree
+  std::vector<std::string> unread_poms{};  // of both versions, as reasons
 };
 
 /// Resolves the revision of `given`. Rank 0 shares the files with the helpers of the job. The error is ready to print.

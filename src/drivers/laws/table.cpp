@@ -147,9 +147,15 @@ void add_heir_of_collection(Api& api, const classfile::ClassFile& c, std::vector
 void add_container(Api& api, const classfile::ClassFile& c, const programs::Selection& selection,
                    std::vector<LawCase>& all) {
   std::vector<std::string> excluded;
-  for (const auto& [owner, m] : api.methods(c))
-    if (selection.excludes(c.name, m->name) || selection.excludes(owner->name, m->name))
+  std::set<std::string_view> kept;  // the law goes by names, so one overload keeps all
+  for (const auto& [owner, m] : api.methods(c)) {
+    const std::string method = std::string(m->name).append(m->descriptor);
+    if (selection.excludes(c.name, method) || selection.excludes(owner->name, method))
       excluded.emplace_back(m->name);
+    else if (owner == &c && !m->flags.is_synthetic())
+      kept.insert(m->name);
+  }
+  std::erase_if(excluded, [&](const std::string& name) { return kept.contains(name); });
   const std::optional<Container> container = container_of(api, c, excluded);
   if (!container) return;
   const NamedMethod& at = *std::ranges::min_element(container->methods, {}, [](const auto& m) {
@@ -213,7 +219,9 @@ std::vector<LawCase> law_cases(Api& api, const std::string& of_class,
   add_heir_of_collection(api, c, all);
   add_container(api, c, selection, all);
   add_comparator_constants(c, all);
-  std::erase_if(all, [&](const LawCase& one) { return !selection.has(one.owner, one.member()); });
+  std::erase_if(all, [&](const LawCase& one) {
+    return !selection.has(one.owner, one.constant.empty() ? one.method : one.constant);
+  });
   return all;
 }
 

@@ -147,6 +147,15 @@ std::string add_build(const std::string& root, Layout& into) {
   return add_dependencies(modules, into);
 }
 
+std::vector<std::string> unread_poms(const std::string& root) {
+  std::vector<std::string> all;
+  if (!is_build_root(root)) return all;
+  for (const Module& one : modules_of(root))
+    for (const Gap& gap : one.gaps)
+      if (gap.of_class == kPom) all.push_back(gap.why);
+  return all;
+}
+
 Result<Wanted, std::string> with_build_sources(const Wanted& wanted) {
   auto listed = with_class_path_file(wanted);
   if (!listed || !is_build_root(wanted.program)) return listed;
@@ -158,7 +167,8 @@ Result<Wanted, std::string> with_build_sources(const Wanted& wanted) {
   const std::vector<Module> modules = modules_of(wanted.program);
   std::vector<std::string> folders;
   for (const Module& one : modules) {
-    if (!one.gaps.empty()) return refusal(one.folder, one.gaps[0].why);
+    for (const Gap& gap : one.gaps)
+      if (gap.of_class != kPom) return refusal(one.folder, gap.why);
     for (const ModuleSource& source : sources_of(one))
       if (!has_extension(source.file.string(), ".java"))
         return refusal(source.file, "only Java sources can be compiled");

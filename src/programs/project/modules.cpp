@@ -12,6 +12,7 @@
 #include <heapsum/programs/build_sources.hpp>
 
 #include "layout.hpp"
+#include "pom.hpp"
 
 namespace heapsum::programs {
 
@@ -55,21 +56,6 @@ void add_if_present(const fs::path& path, std::vector<fs::path>& into) {
   if (is_present(path)) into.push_back(path.lexically_normal());
 }
 
-/// Returns the text after each tag, such as "<module>", outside of comments.
-std::vector<std::string> pom_values(const fs::path& folder, std::string_view tag) {
-  std::vector<std::string> all;
-  const auto pom = read_file(folder / "pom.xml");
-  if (!pom) return all;
-  const std::string& text = pom.value();
-  for (std::size_t at = text.find('<'); at != std::string::npos; at = text.find('<', at)) {
-    const std::string_view rest = std::string_view(text).substr(at);
-    if (rest.starts_with(tag))
-      all.emplace_back(rest.substr(tag.size(), rest.find('<', 1) - tag.size()));
-    at = rest.starts_with("<!--") ? text.find("-->", at) : at + 1;
-  }
-  return all;
-}
-
 /// Returns the strings behind srcDir, srcDirs or setSrcDirs, where the source set is `main`.
 std::vector<std::string> gradle_source_folders(const fs::path& script) {
   std::vector<std::string> all;
@@ -105,14 +91,13 @@ std::vector<std::string> gradle_source_folders(const fs::path& script) {
 
 /// Adds the folders that the build file names literally, except for tests and build output.
 void add_declared_sources(Module& to) {
-  std::vector<std::string> names;
-  for (const char* tag : {"<source>", "<sourceDirectory>", "<compileSourceRoot>"})
-    std::ranges::move(pom_values(to.folder, tag), std::back_inserter(names));
+  Pom pom = pom_in(to.folder);
+  to.gaps = std::move(pom.gaps);
+  std::vector<std::string> names = std::move(pom.source_folders);
   for (const char* script : {"build.gradle", "build.gradle.kts"})
     std::ranges::move(gradle_source_folders(to.folder / script), std::back_inserter(names));
   for (std::string& name : names) {
-    for (const std::string_view here :
-         {"${basedir}/", "${project.basedir}/", "$projectDir/", "${projectDir}/"})
+    for (const std::string_view here : {"./", "$projectDir/", "${projectDir}/"})
       if (name.starts_with(here)) name.erase(0, here.size());
     const fs::path folder = to.folder / name;
     const auto overlaps = [&](const fs::path& known) {
@@ -188,7 +173,11 @@ bool may_have_modules(const fs::path& folder) {
 /// A pom may name modules in any folder, such as ../core.
 std::vector<fs::path> declared_modules(const fs::path& folder) {
   std::vector<fs::path> all;
-  for (const std::string& name : pom_values(folder, "<module>")) add_if_present(folder / name, all);
+  for (const std::string& name : pom_in(folder).modules) {
+    const fs::path named = folder / name;
+    std::error_code missing;
+    add_if_present(fs::is_regular_file(named, missing) ? named.parent_path() : named, all);
+  }
   std::erase_if(all, [](const fs::path& named) { return !is_module(named); });
   return all;
 }
@@ -229,11 +218,11 @@ class ModuleFinder {
 }  // namespace
 
 bool is_build_root(const fs::path& folder) {
-  return is_present(folder / "pom.xml") || has_gradle_file(folder);
+  return is_present(folder / kPom) || has_gradle_file(folder);
 }
 
 const BuildTool& tool_of(const fs::path& root) {
-  const bool is_maven = is_present(root / "pom.xml");
+  const bool is_maven = is_present(root / kPom);
   if (is_maven && has_gradle_file(root)) return is_present(root / "build") ? kGradle : kMaven;
   return is_maven ? kMaven : kGradle;
 }

@@ -16,8 +16,9 @@
 #include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/jml/weave.hpp>
 #include <heapsum/programs/deadline.hpp>
-
+#include <heapsum/programs/patterns.hpp>
 #include <heapsum/programs/selection.hpp>
+
 #include "catalog.hpp"
 #include "contracts/contracts.hpp"
 #include "entries.hpp"
@@ -44,6 +45,20 @@ Failure<std::string> no_class_in(const Wanted& wanted, const std::string& name) 
                       wanted.entry.empty() ? "--class" : "--entry", wanted.program, name)};
 }
 
+/// The entry is "p.C.m", and stands for any overload.
+bool is_selected(const Selection& selection, const LeftOut& method) {
+  const std::size_t dot = method.entry.rfind('.');
+  return selection.has(method.entry.substr(0, dot), method.entry.substr(dot + 1));
+}
+
+/// The selection may have a method of the code that is missing.
+bool may_be_in(const Gap& gap, const Selection& selection, const Wanted& wanted) {
+  return gap.unbuilt_source.empty()
+             ? selection.has(gap.of_class, "")
+             : selection.may_have(gap.of_class,
+                                  sketch_of(gap.unbuilt_source, wanted.encoding).words);
+}
+
 bool has_line(const classfile::Method& m, std::uint32_t line) {
   return m.code && std::ranges::any_of(m.code->line_numbers, [&](const classfile::LineNumber& n) {
            return n.line == line;
@@ -60,6 +75,8 @@ struct Project::Content {
   Result<const Unit*, std::string> unit_with_contracts(const CatalogFile& file);
   std::string join_subtypes();
   std::string choose(const std::string& of_class);
+  [[nodiscard]] std::string check_patterns(std::vector<std::string> named,
+                                           const std::vector<Gap>& gaps) const;
 
   [[nodiscard]] const Home* home_of(const std::string& name) const {
     const auto at = homes_by_class.find(name);
@@ -86,7 +103,7 @@ struct Project::Content {
   }
   [[nodiscard]] Entries selected(Entries all) const {
     std::erase_if(all.methods, [&](const Entry& e) { return !selection.has(e.owner, e.method); });
-    std::erase_if(all.left_out, [&](const LeftOut& m) { return !selection.has(m.entry, ""); });
+    std::erase_if(all.left_out, [&](const LeftOut& m) { return !is_selected(selection, m); });
     return all;
   }
 
@@ -103,6 +120,26 @@ struct Project::Content {
   std::vector<LeftOut> unreadable;
   std::shared_ptr<SubjectPool> pool;
 };
+
+/// Warns of each --exclude that matches nothing, and returns the error for such an --include.
+std::string Project::Content::check_patterns(std::vector<std::string> named,
+                                             const std::vector<Gap>& gaps) const {
+  if (selection.is_all()) return {};
+  std::vector<std::string> all = base->beside();
+  all.insert(all.end(), named.begin(), named.end());
+  std::vector<std::string> exclusions = wanted.exclude;
+  std::erase_if(exclusions, [&](const std::string& pattern) {
+    const Selection one = Selection::of_pattern(pattern);
+    return std::ranges::any_of(gaps, [&](const Gap& gap) { return may_be_in(gap, one, wanted); });
+  });
+  if (!wanted.is_ours)
+    fmt::print(stderr, "{}", unmatched_exclusions(exclusions, {{base->classes(), std::move(all)}}));
+  return unmatched_inclusion(
+      wanted.include, {base->classes(), std::move(named)}, [&](const Selection& one) {
+        return std::ranges::any_of(gaps,
+                                   [&](const Gap& gap) { return may_be_in(gap, one, wanted); });
+      });
+}
 
 std::string Project::Content::open_single(const std::string& of_class) {
   is_single = true;
@@ -128,14 +165,17 @@ std::string Project::Content::open_single(const std::string& of_class) {
   all.insert(base->name());
   for (const classfile::InnerClass& nested : own.inner_classes)
     if (nested.inner.starts_with(base->name() + "$")) all.emplace(nested.inner);
+  std::vector<std::string> named;
   for (const std::string& name : all) {
     const classfile::ClassFile* other = file_of(base->classes(), name);
     if (other == nullptr) continue;
     homes_by_class.emplace(name, &home);
-    if (other->source_file == own.source_file && selection.has(*other)) classes.push_back(name);
+    if (other->source_file != own.source_file) continue;
+    named.push_back(name);
+    if (selection.has(*other)) classes.push_back(name);
   }
   files = {base->name()};
-  return {};
+  return check_patterns(std::move(named), {});
 }
 
 /// A source with contracts is woven and compiled by itself, as if the user had named it alone. Null: it has none.
@@ -210,14 +250,16 @@ std::string Project::Content::open_many(const std::string& of_class) {
   base = catalog.subject;
   root = catalog.root;
   unreadable = std::move(catalog.unreadable);
+  std::vector<Gap> missing = catalog.gaps;
+  for (const LeftOut& c : unreadable) missing.push_back({c.entry, c.why});
   std::erase_if(unreadable, [&](const LeftOut& c) { return !selection.has(c.entry, ""); });
   for (const Gap& gap : catalog.gaps)
-    if (gap.unbuilt_source.empty() ||
-        selection.may_have(gap.of_class, sketch_of(gap.unbuilt_source, wanted.encoding).words))
+    if (gap.unbuilt_source.empty() || may_be_in(gap, selection, wanted))
       unreadable.push_back({classfile::java_name(gap.of_class), gap.why});
   const bool is_small = base->beside().size() <= kMostBeside;
   std::map<std::string, Unit*> by_package;
   std::vector<Home*> chosen;
+  std::vector<std::string> named;
   for (auto& [key, file] : catalog.files) {
     const std::filesystem::path path(key);
     Unit*& unit = by_package[is_small ? "" : path.parent_path().string()];
@@ -228,11 +270,13 @@ std::string Project::Content::open_many(const std::string& of_class) {
     const std::size_t before = classes.size();
     for (const std::string& name : home.file.classes) {
       homes_by_class.emplace(name, &home);
-      if (home.file.is_named && selection.has(*file_of(base->classes(), name)))
-        classes.push_back(name);
+      if (!home.file.is_named) continue;
+      named.push_back(name);
+      if (selection.has(*file_of(base->classes(), name))) classes.push_back(name);
     }
     if (classes.size() > before) chosen.push_back(&home);
   }
+  if (std::string wrong = check_patterns(std::move(named), missing); !wrong.empty()) return wrong;
   for (Home* home : chosen) {
     files.push_back(home->file.name);
     const auto own = unit_with_contracts(home->file);

@@ -19,24 +19,66 @@ std::string with_dots(std::string name) {
   return name;
 }
 
-/// People also write patterns as paths: shop/cart/ and shop/Price.java.
-std::vector<std::string> globs_of(const std::vector<std::string>& patterns) {
-  std::vector<std::string> all;
-  all.reserve(patterns.size());
-  for (std::string_view pattern : patterns) {
-    for (const std::string_view end : {".java", ".class", "/"})
-      if (pattern.ends_with(end)) pattern.remove_suffix(end.size());
-    if (pattern.starts_with("**/")) pattern.remove_prefix(3);
-    const std::size_t cut = std::min(pattern.find('('), pattern.size());
-    std::string parameters(pattern.substr(cut));
-    std::erase(parameters, ' ');
-    all.push_back(with_dots(fmt::format("*.{}.", pattern.substr(0, cut))) +
-                  (parameters.empty() ? "*" : parameters));
+/// Returns "(List,int[])" for "(java.util.List<String>, int...)".
+std::string plain_parameters(std::string_view written) {
+  std::string all;
+  int depth = 0;  // of type arguments
+  for (; !written.empty(); written.remove_prefix(1)) {
+    const char c = written.front();
+    if (c == '<' || c == '>') {
+      depth += c == '<' ? 1 : -1;
+    } else if (written.starts_with("...")) {
+      all += "[]";
+      written.remove_prefix(2);
+    } else if (depth == 0 && (c == '.' || c == '$')) {
+      all.erase(all.find_last_of("(,") + 1);
+    } else if (depth == 0 && c != ' ') {
+      all += c;
+    }
   }
   return all;
 }
 
-/// Returns "(int,Entry)" for "m(ILjava/util/Map$Entry;)V"; empty if the method has no descriptor.
+std::vector<std::string> globs_of(const std::vector<std::string>& patterns) {
+  std::vector<std::string> all;
+  all.reserve(patterns.size());
+  for (const std::string_view pattern : patterns) {
+    const std::size_t cut = pattern.find('(');
+    all.push_back(
+        fmt::format("*.{}.{}", plain_name_of(pattern),
+                    cut == std::string_view::npos ? "*" : plain_parameters(pattern.substr(cut))));
+  }
+  return all;
+}
+
+/// The result for a pattern with parameter types, where the method has no descriptor.
+enum class AnyOverload : std::uint8_t { matches, differs };
+
+bool matches_any(const std::vector<std::string>& globs, std::string_view internal_class,
+                 std::string_view method, AnyOverload any_overload) {
+  const std::size_t descriptor = method.find('(');
+  const std::string name =
+      with_dots(fmt::format(".{}.{}.", internal_class, method.substr(0, descriptor)));
+  return std::ranges::any_of(globs, [&](const std::string& glob) {
+    const std::size_t cut = glob.find('(');
+    if (fnmatch(glob.substr(0, cut).c_str(), name.c_str(), 0) != 0) return false;
+    if (cut == std::string::npos) return true;
+    return descriptor == std::string_view::npos
+               ? any_overload == AnyOverload::matches && !method.empty()
+               : glob.substr(cut) == parameters_of(method);
+  });
+}
+
+}  // namespace
+
+/// People also write patterns as paths: shop/cart/ and shop/Price.java.
+std::string plain_name_of(std::string_view pattern) {
+  for (const std::string_view end : {".java", ".class", "/"})
+    if (pattern.ends_with(end)) pattern.remove_suffix(end.size());
+  if (pattern.starts_with("**/")) pattern.remove_prefix(3);
+  return with_dots(std::string(pattern.substr(0, pattern.find('('))));
+}
+
 std::string parameters_of(std::string_view method) {
   const auto type =
       classfile::parse_method_descriptor(method.substr(std::min(method.find('('), method.size())));
@@ -49,34 +91,28 @@ std::string parameters_of(std::string_view method) {
   return fmt::format("({})", fmt::join(names, ","));
 }
 
-bool matches_any(const std::vector<std::string>& globs, std::string_view internal_class,
-                 std::string_view method) {
-  const std::string name =
-      with_dots(fmt::format(".{}.{}.", internal_class, method.substr(0, method.find('('))));
-  return std::ranges::any_of(globs, [&](const std::string& glob) {
-    const std::size_t cut = glob.find('(');
-    return fnmatch(glob.substr(0, cut).c_str(), name.c_str(), 0) == 0 &&
-           (cut == std::string::npos || glob.substr(cut) == parameters_of(method));
-  });
-}
-
-}  // namespace
-
 Selection::Selection(const Wanted& wanted)
     : include_(globs_of(wanted.include)), exclude_(globs_of(wanted.exclude)) {}
 
+Selection Selection::of_pattern(const std::string& pattern) {
+  Wanted wanted{};
+  wanted.include = {pattern};
+  return Selection(wanted);
+}
+
 bool Selection::has(std::string_view internal_class, std::string_view method) const {
-  return (include_.empty() || matches_any(include_, internal_class, method)) &&
+  return (include_.empty() ||
+          matches_any(include_, internal_class, method, AnyOverload::matches)) &&
          !excludes(internal_class, method);
 }
 
 bool Selection::excludes(std::string_view internal_class, std::string_view method) const {
-  return !exclude_.empty() && matches_any(exclude_, internal_class, method);
+  return !exclude_.empty() && matches_any(exclude_, internal_class, method, AnyOverload::differs);
 }
 
 bool Selection::has(const classfile::ClassFile& file) const {
   return is_all() || std::ranges::any_of(file.methods, [&](const classfile::Method& m) {
-           return has(file.name, m.name);
+           return has(file.name, std::string(m.name).append(m.descriptor));
          });
 }
 

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/cage/scratch.hpp>
+#include <heapsum/programs/patterns.hpp>
 
 #include "calls.hpp"
 #include "distances.hpp"
@@ -61,6 +62,7 @@ class JavaVersions : public Versions {
     const std::vector<std::string>& ignored = settings.ignored;
     merged_.ignored = ignored;
     if (auto wrong = resolve_names()) return wrong;
+    warn_of_unmatched(settings.excluded);
     merged_.scratch = scratch_.path();
     const std::string folder = scratch_.path() + "/merged";
     auto changes = merge_classes(files_, two_, folder);
@@ -172,6 +174,14 @@ class JavaVersions : public Versions {
   }
 
  private:
+  void warn_of_unmatched(const std::vector<std::string>& excluded) {
+    if (excluded.empty()) return;
+    std::vector<programs::PatternScope> scopes;
+    for (const Side side : {Side::before, Side::after})
+      scopes.push_back({files_[side].project->class_path(), files_[side].project->all_classes()});
+    fmt::print(stderr, "{}", programs::unmatched_exclusions(excluded, scopes));
+  }
+
   ChangedClasses changed_classes() { return {files_, merged_, scope_, affected_, api_.value()}; }
 
   /// No search of a pair removes these reasons. Without one, another result type has the row of a removed method.

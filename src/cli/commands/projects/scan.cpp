@@ -8,9 +8,9 @@
 #include <fmt/format.h>
 
 #include <heapsum/apps/scan/scan.hpp>
-#include <heapsum/base/read_files.hpp>
 #include <heapsum/jvm/time_limits.hpp>
 #include <heapsum/programs/build_files.hpp>
+#include <heapsum/programs/build_sources.hpp>
 
 #include "../../budget/run_budget.hpp"
 #include "../../colours.hpp"
@@ -86,7 +86,10 @@ int scan_exit_code(const report::ScanFindings& found, const options::Scan& optio
   const auto is_found = [&](report::Label label) { return found.count(label) > 0; };
   if (options.labels.new_baseline.empty() && std::ranges::any_of(options.labels.failing, is_found))
     return kFound;
-  if (found.has_jvm_failed) return kInconclusive;
+  // Whole modules may be missing, of which no warning could name a class.
+  const bool has_unread_pom = std::ranges::any_of(
+      found.unread, [](const auto& part) { return part.first == programs::kPom; });
+  if (found.has_jvm_failed || has_unread_pom) return kInconclusive;
   return found.laws > found.untested_laws.size() ||
                  std::ranges::any_of(found.methods, &report::ScannedMethod::is_called)
              ? kDone
@@ -135,9 +138,7 @@ int run_scan(const options::Scan& options, cluster::Job* job) {
   if (const std::string why = options.tests.empty() ? "" : obstacle_to_folder(options.tests);
       !why.empty())
     return complain(why, kUsage);
-  inputs.pop_back();
-  allow_update(options.labels.baseline);
-  const auto baseline = open_output(options.labels.new_baseline, inputs);
+  const auto baseline = open_new_baseline(options.labels);
   if (!baseline) return complain(baseline.error(), kUsage);
   for (const programs::LeftOut& c : project.value()->unreadable())
     fmt::print(stderr, "heapsum: warning: the scan may miss bugs in {}: {}\n", c.entry, c.why);
