@@ -7,6 +7,7 @@
 
 #include "objects.hpp"
 #include "open_members.hpp"
+#include "outgoing_types.hpp"
 #include "widening.hpp"
 
 namespace heapsum::analysis {
@@ -43,7 +44,7 @@ bool is_plain_record(Code& code, const Klass& k) {
 /// exposed if the code widens its class, and a declared type on some way out admits it.
 class Exposure {
  public:
-  explicit Exposure(CallGraph& code) : code_(code) {}
+  Exposure(CallGraph& code, ExposedTo to) : code_(code), to_(to) {}
 
   std::set<const classfile::Method*> methods() && {
     for (const Klass* k : code_.classes())
@@ -60,7 +61,20 @@ class Exposure {
     return has_plain_elements(member.signature.value_or(member.descriptor)) ? of_plain_ : of_any_;
   }
 
+  /// The trace has each object that the method returns, so its declared type adds only their contents.
+  bool returns_only_new_objects(const MethodPlace& m) {
+    return std::ranges::all_of(points_of(m), [&](const Point& at) {
+      return at.op() != Opcode::areturn ||
+             std::ranges::all_of(code_.operands(at)[0].defs, [&](Def def) {
+               const Opcode op = def < 0 ? Opcode::nop : at.def(def).op();
+               return op == Opcode::new_ || op == Opcode::aconst_null || op == Opcode::ldc ||
+                      op == Opcode::invokedynamic;
+             });
+    });
+  }
+
   void add_members(const Klass& k) {
+    outgoing_.add(k);
     for (const classfile::Field& f : k.file->fields)
       if (is_open(f.flags)) {
         trace_for(f).add_field(f);
@@ -72,7 +86,12 @@ class Exposure {
 
   void add_method(const MethodPlace& m) {
     trace_for(*m.method).add_result(m);
-    outgoing_.add_called(*m.method);
+    const auto& result = m.method->type->returns;
+    // The trace of a plain result drops what it finds under the type Object, and a new object of the JDK may hold anything.
+    const bool is_traced =
+        result && code_.is_own(result->class_name) && returns_only_new_objects(m);
+    outgoing_.add_called(*m.method,
+                         is_traced ? OutgoingTypes::Share::contents : OutgoingTypes::Share::whole);
     std::size_t slot = m.method->flags.is_static() ? 0 : 1;
     for (const classfile::FieldType& type : m.method->type->parameters) {
       const Def given = parameter(std::exchange(slot, slot + type.slots()));
@@ -94,12 +113,15 @@ class Exposure {
   }
 
   void add_operands(const Point& at) {
-    if (at.op() == Opcode::athrow) of_any_.add_operand(at, 0);
+    if (at.op() == Opcode::athrow) {
+      of_any_.add_operand(at, 0);
+      outgoing_.add_thrown();
+    }
     if (!is_call(at.op())) return;
     const bool is_on_own = at.op() != Opcode::invokestatic && code_.is_own(at.called().owner.name);
     if (may_be_callers(at))
       outgoing_.add_implemented(*code_.dispatch(at.called(), at.op()).resolved.value().method);
-    else if (!is_undescribed(at) && !has_foreign_function(at))
+    else if ((to_ == ExposedTo::callers || !is_undescribed(at)) && !has_foreign_function(at))
       return;
     for (std::size_t word = is_on_own ? 1 : 0; word < code_.operands(at).size(); ++word)
       of_any_.add_operand(at, word);
@@ -181,11 +203,13 @@ class Exposure {
 
   void expose(const Klass& of) {
     if (!seen_.insert(&of).second) return;
+    outgoing_.add(of);
     for (const MethodPlace& m : callable_on(code_, of))
       if (methods_.insert(m.method).second) add_method(m);
   }
 
   CallGraph& code_;
+  ExposedTo to_;
   ObjectTrace of_any_{code_}, of_plain_{code_}, of_function_{code_};
   OutgoingTypes outgoing_{code_.hierarchy()};
   std::set<std::string_view> widened_ = widened_classes(code_);
@@ -195,8 +219,8 @@ class Exposure {
 
 }  // namespace
 
-std::set<const classfile::Method*> exposed_methods(CallGraph& code) {
-  return Exposure(code).methods();
+std::set<const classfile::Method*> exposed_methods(CallGraph& code, ExposedTo to) {
+  return Exposure(code, to).methods();
 }
 
 }  // namespace heapsum::analysis

@@ -6,7 +6,6 @@
 namespace heapsum::analysis {
 namespace {
 
-using classfile::GenericType;
 using classfile::Opcode;
 
 /// Returns the declared classes of an operand, without dimensions. An array's element has that of the array.
@@ -75,59 +74,6 @@ std::set<std::string_view> widened_classes(Code& code) {
     else if (const auto& result = function->target->type->returns)
       all.insert(result->class_name);
   return all;
-}
-
-void OutgoingTypes::add(const classfile::Field& field) {
-  if (const auto type = classfile::Signatures(field.signature.value_or(field.descriptor)).whole())
-    add_whole(*type);
-}
-
-void OutgoingTypes::add_called(const classfile::Method& method) {
-  const std::string_view signature = method.signature.value_or(method.descriptor);
-  // `? super X` takes an X. Signatures drops that bound.
-  for (std::size_t at = 0; (at = signature.find("-L", at)) != std::string_view::npos;)
-    if (const auto bound = classfile::Signatures(signature.substr(++at)).next()) add_whole(*bound);
-  classfile::Signatures text(signature);
-  text.variables();
-  text.skip('(');
-  while (const auto parameter = text.next()) {
-    if (parameter->arguments.empty()) add_contents(*parameter);
-    // Other wildcards do not let the method choose the class of what it puts in.
-    for (const GenericType& argument : parameter->arguments)
-      if (!argument.is_open && !argument.is_bound) add_whole(argument);
-  }
-  text.skip(')');
-  if (const auto result = text.next()) add_whole(*result);
-}
-
-void OutgoingTypes::add_implemented(const classfile::Method& method) {
-  classfile::Signatures text(method.signature.value_or(method.descriptor));
-  text.variables();
-  text.skip('(');
-  while (const auto parameter = text.next()) add_whole(*parameter);
-}
-
-bool OutgoingTypes::admits(const Klass& k) const {
-  return std::ranges::any_of(hierarchy_.above_of(k.name),
-                             [&](const Klass* above) { return names_.contains(above->name); });
-}
-
-/// The caller chooses the class of a type variable, so it is no hidden one. But toArray fills an array with any class.
-void OutgoingTypes::add_whole(const GenericType& type) {
-  if (type.is_variable && type.dimensions > 0) names_.emplace(classfile::kObject);
-  if (type.is_variable || type.name == "java/lang/Class") return;
-  names_.insert(type.is_open ? std::string(classfile::kObject) : type.name);
-  add_contents(type);
-}
-
-void OutgoingTypes::add_contents(const GenericType& type) {
-  if (type.is_variable || type.is_open || type.name == "java/lang/Class") return;
-  if (type.dimensions > 0) names_.insert(type.name);
-  for (const GenericType& argument : type.arguments) add_whole(argument);
-  const classfile::ClassFile* c = hierarchy_.find(type.name).file;
-  const bool is_raw =
-      type.arguments.empty() && c != nullptr && c->signature.value_or("").starts_with('<');
-  if (is_raw) names_.emplace(classfile::kObject);
 }
 
 }  // namespace heapsum::analysis

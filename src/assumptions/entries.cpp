@@ -83,16 +83,42 @@ std::vector<const OwnMethod*> inherited_entries(OwnCode& code) {
 }
 
 /// Returns the lambdas and the objects on which a caller could run the method.
-std::vector<const Site*> sites_running(OwnCode& code, const Escape& escape, const OwnMethod& m) {
-  std::vector<const Site*> all;
+Sites sites_running(OwnCode& code, const Escape& escape, const OwnMethod& m) {
+  Sites all;
   for (SiteId id = 0; id < escape.size(); ++id) {
     const Site& site = escape.site(id);
     if (site.kind == Site::Kind::lambda
             ? std::ranges::count(code.calls(m), site.at) > 0
             : escape.is_own(id) && !m.place.method->flags.is_private() &&
                   code.hierarchy().is_below(site.type, m.place.owner->name))
-      all.push_back(&site);
+      all.push_back(id);
   }
+  return all;
+}
+
+/// No caller can get the object. The points-to graph decides that for any object, and a further analysis for a function.
+bool stays_inside(OwnCode& code, const Escape& escape, SiteId id) {
+  const bool is_unseen = escape.site(id).kind != Site::Kind::lambda && !escape.is_escaped(id) &&
+                         !escape.is_visible(id) && !escape.is_returned(id);
+  return is_unseen || is_confined(code, escape.site(id));
+}
+
+/// Returns the methods of the objects that both the declared types and the points-to graph let reach a caller.
+std::vector<const OwnMethod*> exposed_entries(OwnCode& code, const Escape& escape) {
+  std::set<std::string> leaving;
+  for (SiteId id = 0; id < escape.size(); ++id)
+    if (const Site& site = escape.site(id); escape.is_own(id) && site.kind != Site::Kind::lambda)
+      for (const Klass* k : code.hierarchy().above_of(site.type))
+        if (code.is_own(k->name) && !code.is_nameable(*k) && !leaving.contains(k->name) &&
+            !stays_inside(code, escape, id))
+          leaving.insert(k->name);
+  std::vector<const OwnMethod*> all;
+  if (leaving.empty()) return all;
+  for (const classfile::Method* method :
+       exposed_methods(code.graph(), analysis::ExposedTo::callers))
+    if (const OwnMethod* m = code.method(method);
+        m != nullptr && leaving.contains(m->place.owner->name))
+      all.push_back(m);
   return all;
 }
 
@@ -168,6 +194,8 @@ std::vector<HiddenEntry> Facts::hidden_entries() {
     }
   }
   for (const OwnMethod* m : inherited_entries(code)) add(m, false, false);
+  // A failure of these is only a gap, so the check may take what their objects capture as any values.
+  for (const OwnMethod* m : exposed_entries(code, parts_->escape)) add(m, false, true);
   std::vector<HiddenEntry> all;
   all.reserve(found.size());
   for (auto& [id, entry] : found) all.push_back(std::move(entry));
@@ -178,9 +206,8 @@ bool Facts::is_confined(const classfile::Method& method) {
   OwnCode& code = parts_->code;
   const OwnMethod* m = code.method(&method);
   return m != nullptr &&
-         std::ranges::all_of(sites_running(code, parts_->escape, *m), [&](const Site* site) {
-           return assumptions::is_confined(code, *site);
-         });
+         std::ranges::all_of(sites_running(code, parts_->escape, *m),
+                             [&](SiteId id) { return stays_inside(code, parts_->escape, id); });
 }
 
 std::vector<Exit> Facts::exits_of_wrapped(const classfile::Method& method) {
@@ -188,8 +215,8 @@ std::vector<Exit> Facts::exits_of_wrapped(const classfile::Method& method) {
   const OwnMethod* m = code.method(&method);
   std::vector<Exit> exits;
   if (m == nullptr) return exits;
-  for (const Site* site : sites_running(code, parts_->escape, *m))
-    if (!leaves_only_wrapped(code, *site, exits)) return {};
+  for (const SiteId id : sites_running(code, parts_->escape, *m))
+    if (!leaves_only_wrapped(code, parts_->escape.site(id), exits)) return {};
   return exits;
 }
 

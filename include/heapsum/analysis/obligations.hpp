@@ -19,11 +19,14 @@ struct HandedOut {
 /// Returns the objects that a caller gets as results, from fields or as arguments of its own code, also inside objects of the JDK.
 std::vector<HandedOut> handed_out(Code& code);
 
-/// Returns the methods that others may run on objects of classes that callers cannot name. Beside those of handed_out(), these
-/// objects are the ones that the code throws, stores in a caller's container, or passes to a method that a caller may implement or
-/// that the table of the JDK does not describe. They are also all that a declared type on the way to a caller admits, if the code
-/// handles them under a type that callers can name.
-std::set<const classfile::Method*> exposed_methods(CallGraph& code);
+/// `others` adds the methods that the table of the JDK does not describe.
+enum class ExposedTo : std::uint8_t { callers, others };
+
+/// Returns the methods that these may run on objects of classes that callers cannot name. Beside those of handed_out(), the
+/// objects are the ones that the code throws, stores in a caller's container, or passes to a method that a caller may implement.
+/// They are also all that a declared type on the way to a caller admits, if the code handles them under a type that callers can
+/// name.
+std::set<const classfile::Method*> exposed_methods(CallGraph& code, ExposedTo to);
 
 /// Returns the methods of classes that callers cannot name, which a class that they can name inherits.
 std::vector<MethodPlace> inherited_from_hidden(Code& code);

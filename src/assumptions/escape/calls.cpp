@@ -23,6 +23,17 @@ std::string result_type(const classfile::MethodDescriptor& type) {
   return type.returns ? name_of(*type.returns) : std::string();
 }
 
+/// The call initializes an exception of the program, or asks an exception for its message. It keeps its receiver nowhere.
+bool only_describes_exception(OwnCode& code, const At& at, const std::string& library) {
+  const classfile::MethodRef& ref = at.called();
+  const bool describes = ref.name == "<init>"
+                             ? at.is_on_this()
+                             : ref.descriptor == "()Ljava/lang/String;" &&
+                                   is_among(ref.name, "getMessage getLocalizedMessage");
+  return describes && at.op() != Opcode::invokestatic && classfile::is_of_the_runtime(library) &&
+         code.hierarchy().is_below(library, std::string(classfile::kThrowable));
+}
+
 }  // namespace
 
 void Constraints::call(const At& at) {
@@ -37,6 +48,10 @@ void Constraints::call(const At& at) {
   }
   if (callees.is_unknown) unknown_call(at, at.op() == Opcode::invokeinterface ? 1 : 0, *ref.type);
   if (callees.library.empty()) return;
+  if (only_describes_exception(code_, at, callees.library)) {
+    graph.flow(node_of(at, 0), seen_);
+    return unknown_call(at, 1, *ref.type);
+  }
   const Use use = use_of(code_.hierarchy(), callees.library, ref);
   switch (types.empty() && use != Use::wraps && use != Use::looks ? Use::unknown : use) {
     case Use::unknown: return unknown_call(at, 0, *ref.type);

@@ -2,6 +2,7 @@
 #include "audit.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include <fmt/format.h>
 
@@ -87,8 +88,7 @@ class Audit {
       if (subject->has_contracts() || subject->is_symbolic_main()) continue;
       const bool is_for_callers = inherited.contains(m.method) || is_named_by_callers(m);
       const bool may_be_reached =
-          is_behind_object(m) ? handed.contains(m.method) ||
-                                    (!has_states && !ran.contains(m.method) && may_leave(m, ran))
+          is_behind_object(m) ? handed.contains(m.method) || (!has_states && may_leave(m, ran))
                               : handed.contains(m.method) && m.method->flags.is_private();
       if (is_for_callers || (may_be_reached && !subject->facts().is_confined(*m.method)))
         all.insert(entry_for(m));
@@ -97,14 +97,18 @@ class Audit {
   }
 
  private:
-  /// A lambda exists only if the method that creates it has run.
+  /// That a method has run says nothing about a caller's arguments. It only accounts for the calls that the JDK makes, since those
+  /// are explored with it. A lambda exists only if the method that creates it has run.
   bool may_leave(const MethodPlace& m, const std::set<const classfile::Method*>& ran) {
     if (m.method->name.starts_with("lambda$"))
-      return std::ranges::any_of(api_.calls().calls(*m.method), [&](const analysis::Point& at) {
-        return ran.contains(at.in.method);
-      });
-    if (!exposed_) exposed_ = exposed_methods(api_.calls());
-    return exposed_->contains(m.method);
+      return !ran.contains(m.method) &&
+             std::ranges::any_of(api_.calls().calls(*m.method), [&](const analysis::Point& at) {
+               return ran.contains(at.in.method);
+             });
+    const auto to =
+        ran.contains(m.method) ? analysis::ExposedTo::callers : analysis::ExposedTo::others;
+    if (!exposed_.contains(to)) exposed_[to] = exposed_methods(api_.calls(), to);
+    return exposed_[to].contains(m.method);
   }
 
   /// The methods that javac adds to an enum or a record have no line of the user's.
@@ -161,7 +165,7 @@ class Audit {
   Supply& supply_;
   const programs::Project& project_;
   callers::Api api_;
-  std::optional<std::set<const classfile::Method*>> exposed_{};
+  std::map<analysis::ExposedTo, std::set<const classfile::Method*>> exposed_{};
 };
 
 }  // namespace

@@ -173,6 +173,16 @@ class Relays {
   report::CheckFindings found_{};
 };
 
+/// It is the body of a lambda, the target of a method reference, or a method of a class that implements a function of the JDK.
+bool is_of_function(const programs::Project& project, const programs::Entry& entry) {
+  const classfile::ClassFile& c = *project.class_path().find(entry.owner).value();
+  const classfile::Method* m = callers::declared_method(c, entry.method);
+  return (m != nullptr && (m->flags.is_private() || m->flags.is_static())) ||
+         std::ranges::any_of(c.interfaces, [](std::string_view name) {
+           return analysis::is_in(name, "java/util/", "Comparator function/*");
+         });
+}
+
 std::vector<FailingFunction> failing_functions(const programs::TargetList& list,
                                                const std::vector<CheckedMethod>& checked) {
   std::vector<FailingFunction> all;
@@ -243,8 +253,9 @@ std::set<report::TrustedFact> judge_functions(const Supply& supply, const Settin
     } else if (one.is_speculative) {
       table = verdict::unexplored(
           entry,
-          fmt::format("it fails at {} on some input, but no caller is known to get this function",
-                      report::shown(table.confirmed().front().defect.where)));
+          fmt::format("it fails at {} on some input, but no caller is known to get this {}",
+                      report::shown(table.confirmed().front().defect.where),
+                      is_of_function(*list.project, list.methods[one.at]) ? "function" : "object"));
     }
   }
   return trusted;
