@@ -12,7 +12,7 @@ from source import Lines, Program
 class Finding:
     """A wrong claim. Two findings are the same if they differ only in lines and sequences."""
 
-    kind: str  # safe, pass, unlisted, fact, equivalent or crash
+    kind: str  # safe, pass, unlisted, fact, equivalent, lost or crash
     subject: str
     thrown: str = ""
     detail: str = field(default="", compare=False)

@@ -22,6 +22,7 @@ from pathlib import Path
 from changes import NEW, changed_lines, version
 from contracts import contract_program
 from equivalence import EquivSession
+from exposure_session import ExposureSession
 from findings import Case, Finding, Judgement
 from generate import program_to_change, program_to_check
 from heapsum import Heapsum
@@ -62,6 +63,7 @@ class Campaign:
         self.counts: Counter[str] = Counter()
         self.findings: Counter[str] = Counter()
         self.jdk_methods: set[str] = set()
+        self._earlier = Heapsum(options.against) if options.against else None
         self._seeds = itertools.count(options.seed)
         self._end = time.monotonic() + 60 * (options.minutes or 0)
         self._lock = threading.Lock()
@@ -92,13 +94,18 @@ class Campaign:
         if any(changed_lines(case.program)):
             write_sources(folder / NEW_FOLDER / "source", version(case.program, NEW).files)
 
-    def _judge(self, heapsum: Heapsum, jvm: Jvm, seed: int) -> None:
+    def _judgement(self, heapsum: Heapsum, jvm: Jvm, seed: int) -> Judgement:
         mode = self.options.mode or TURNS[seed % len(TURNS)]
+        if mode == "exposure":
+            return ExposureSession(heapsum, jvm, self._earlier).judge(seed)
         program, called = jdk_program(jvm, seed) if mode == "jdk" else (GENERATORS[mode](seed), set())
         with self._lock:
             self.jdk_methods |= called
         session: EquivSession | CheckSession = EquivSession(heapsum, jvm) if "equiv" in mode else CheckSession(heapsum, jvm)
-        result = session.judge(program, seed)
+        return session.judge(program, seed)
+
+    def _judge(self, heapsum: Heapsum, jvm: Jvm, seed: int) -> None:
+        result = self._judgement(heapsum, jvm, seed)
         self._count(seed, result)
         distinct = {cause_of(case): (case, shrink) for case, shrink in reversed(result.cases)}
         for number, (case, shrink) in enumerate(distinct.values(), 1):
@@ -123,12 +130,18 @@ class Campaign:
     def summary(self) -> str:
         kinds = ", ".join(f"{count} {kind}" for kind, count in sorted(self.findings.items()))
         counts = self.counts
+        ending = f"{self.findings.total()} findings{f' ({kinds})' if kinds else ''}"
+        if self.options.mode == "exposure":
+            earlier = (f"{counts['passing earlier']} passed earlier ({counts['failing and passing earlier']} of these fail on the JVM), "
+                       if self._earlier else "")
+            return (f"judge: {counts['programs']} programs ({counts['refused']} refused), {counts['exposing and failing']} fail on the JVM, "
+                    f"{counts['exposing and passing']} pass, {earlier}{ending}")
         return (f"judge: {counts['programs']} programs ({counts['refused']} refused), {counts['calls']} calls, "
                 f"{counts['failing']} failing methods, {counts['safe']} safe methods of {counts['checked']} checked, "
                 f"{counts['facts']} proved facts ({counts['unevaluated']} not evaluated), {counts['narrowed']} narrowed checks, "
                 f"{counts['pairs']} pairs ({counts['different']} called different, {counts['equivalent']} called equivalent, "
                 f"{counts['uncovered']} of these differ beyond the bounds or the target), "
-                f"{len(self.jdk_methods)} JDK methods drawn, {self.findings.total()} findings{f' ({kinds})' if kinds else ''}")
+                f"{len(self.jdk_methods)} JDK methods drawn, {ending}")
 
 
 def positive(text: str) -> int:
@@ -144,8 +157,9 @@ def main() -> int:
     length = parser.add_mutually_exclusive_group(required=True)
     length.add_argument("--programs", type=positive, metavar="N")
     length.add_argument("--minutes", type=positive, metavar="M")
-    parser.add_argument("--mode", choices=[*GENERATORS, "jdk"],
-                        help="judge only check, check with JML, equiv, strings and maps, or calls drawn from the JDK")
+    parser.add_argument("--mode", choices=[*GENERATORS, "jdk", "exposure"],
+                        help="judge only check, check with JML, equiv, strings and maps, calls drawn from the JDK, or private objects that leave")
+    parser.add_argument("--against", metavar="BINARY", help="with --mode exposure, also report the right passes of this heapsum that are lost")
     parser.add_argument("--contracts", dest="mode", action="store_const", const="contracts", help="the same as --mode contracts")
     parser.add_argument("--jobs", type=positive, default=1, help="workers, each with one JVM (1)")
     parser.add_argument("--shrink", type=int, default=10, metavar="N", help="shrink the first N findings of each kind (10)")

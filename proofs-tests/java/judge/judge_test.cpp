@@ -33,6 +33,15 @@ TEST(JvmJudge, WhatFailsOnAJvmIsNeverSafeAndProvedFactsHold) {
   EXPECT_GE(count_of(run, "proved facts"), 20);
 }
 
+TEST(JvmJudge, APrivateObjectThatFailsForItsCallerIsNeverSafe) {
+  HS_NEEDS_JDK();
+  const ToolRun run = run_judge("--binary heapsum --mode exposure --seed 1 --programs 24");
+  EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
+  EXPECT_EQ(count_of(run, "refused"), 0) << run.out;
+  EXPECT_GE(count_of(run, "fail on the JVM"), 8);
+  EXPECT_GE(count_of(run, "pass,"), 8);
+}
+
 TEST(JvmJudge, AClauseThatFailsOnAJvmNeverPasses) {
   HS_NEEDS_JDK();
   const ToolRun run = run_judge("--binary heapsum --contracts --seed 1 --programs 4 --shrink 1");
