@@ -13,10 +13,12 @@
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/callers/judge.hpp>
 #include <heapsum/callers/protocol.hpp>
+#include <heapsum/callers/writers.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/lower/origin.hpp>
 
 #include "argument_flow.hpp"
+#include "constant_limits.hpp"
 #include "expectations.hpp"
 #include "outline.hpp"
 #include "own_values.hpp"
@@ -177,8 +179,8 @@ class Labeller::Rules {
   }
 
   /// The iterator says that its caller has broken the protocol, which these calls keep. It may throw anything else because of
-  /// its data, and a class without a source may document that.
-  [[nodiscard]] bool breaks_plain_loop(const callers::Calls& calls) const {
+  /// its data, and a class without a source may document that. It may also document a state that the writers refuse.
+  [[nodiscard]] bool breaks_plain_loop(callers::Calls calls) const {
     if (calls.empty() || !has_source_) return false;
     const Method* called = code_.method(cause_.stack.back());
     if (called == nullptr) return false;
@@ -186,6 +188,10 @@ class Labeller::Rules {
     if (!is("ConcurrentModificationException") && !is("NoSuchElementException") &&
         !(removes && is("IllegalStateException")))
       return false;
+    if (callers::has_refusal_of_writer(calls)) {
+      if (is_named_by_author()) return false;
+      calls.erase(calls.end() - 2);
+    }
     classfile::Hierarchy hierarchy(code_.classes(), analysis::no_built_in);
     return callers::ends_in_plain_loop(hierarchy, calls, called->name);
   }
@@ -415,6 +421,9 @@ class Labeller::Rules {
     if (cause_.is_by_throw && !has_source_ && is_delegation() &&
         (callee_->owner.starts_with("java/util/") || flow_.from_object == Flow::direct))
       return "a refusal of the JDK that is passed on";
+    if (!cause_.is_by_throw && is("ArrayIndexOutOfBoundsException") &&
+        has_only_constant_limits(code_.classes(), lines_, flow_))
+      return "an array that is too short for the constant limits of its index";
     return {};
   }
 

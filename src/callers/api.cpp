@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/analysis/calls.hpp>
+#include <heapsum/analysis/jdk.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
 namespace heapsum::callers {
@@ -19,6 +20,8 @@ using classfile::Method;
 
 namespace {
 
+constexpr std::string_view kClausesOfTypes = "invariant$* initially$* constraint$*";
+
 /// The test holds for the class if it is nested, and for each nested class around it.
 bool holds_around(const ClassFile& c, const auto& test) {
   return std::ranges::all_of(c.inner_classes, [&](const classfile::InnerClass& nested) {
@@ -27,6 +30,20 @@ bool holds_around(const ClassFile& c, const auto& test) {
         (c.name.size() == nested.inner.size() || c.name[nested.inner.size()] == '$');
     return !is_around || (nested.outer && nested.name && test(nested.flags));
   });
+}
+
+/// javac compiles the methods of contracts from source, so they are not synthetic. Those of clauses are numbered, as requires$3.
+bool is_woven_in(const ClassFile& c, const Method& m) {
+  const auto serves_member = [](const Method& one) {
+    return analysis::is_among(one.name, "*$contract *$mock *$code *$model");
+  };
+  if (m.name.find('$') == std::string_view::npos) return false;
+  bool is_numbered = false;
+  for (std::size_t at = 1; at < m.name.size(); ++at)
+    is_numbered |= m.name[at - 1] == '$' && m.name[at] >= '0' && m.name[at] <= '9';
+  const bool is_of_clause = is_numbered && (std::ranges::any_of(c.methods, serves_member) ||
+                                            analysis::is_among(m.name, kClausesOfTypes));
+  return is_of_clause || serves_member(m);
 }
 
 /// The constructor takes nothing and only stores null, in a class that deprecates something. Libraries keep such constructors
@@ -153,9 +170,13 @@ bool Api::is_named(std::string_view name, std::string_view package) {
          holds_around(*c, [](classfile::AccessFlags flags) { return !flags.is_private(); });
 }
 
+bool is_generated(const ClassFile& c, const Method& m) {
+  return m.flags.is_synthetic() || is_woven_in(c, m);
+}
+
 bool Api::is_open(const ClassFile& c, const Method& m, std::string_view package) {
-  if (m.flags.is_private() || m.flags.is_synthetic() || m.name == "<clinit>" ||
-      m.name.find('$') != std::string_view::npos || !is_named(c.name, package))
+  if (m.flags.is_private() || is_generated(c, m) || m.name == "<clinit>" ||
+      !is_named(c.name, package))
     return false;
   if (m.flags.is_public() && is_public(c)) return true;
   return access_ != Access::public_only && package_of(c.name) == package && !inner_.contains(&m);
@@ -198,8 +219,7 @@ void Api::find_inner_methods() {
 void Api::find_helpers_of(const ClassFile& c) {
   std::vector<analysis::Point> outer;
   for (const Method& m : c.methods)
-    if (m.flags.is_public() && m.name != "main" && m.name != "toString" &&
-        m.name.find('$') == std::string_view::npos)
+    if (m.flags.is_public() && m.name != "main" && m.name != "toString" && !is_woven_in(c, m))
       std::ranges::copy(analysis::points_of(place(c, m)), std::back_inserter(outer));
   const auto is_helper = [&](const analysis::Target& target) {
     return target.to.owner->file == &c && !target.to.method->flags.is_public() &&

@@ -29,8 +29,7 @@ Entry::Role role_of(Api& api, const Entry& entry) {
   if (entry.owner == entry.receiver)
     return is_open ? Entry::Role::public_call : Entry::Role::helper;
   // The class that declares a public method need not be public.
-  const bool is_exposed =
-      m.flags.is_public() && !m.flags.is_synthetic() && m.name.find('$') == std::string_view::npos;
+  const bool is_exposed = m.flags.is_public() && !is_generated(*entry.owner, m);
   return (is_open || is_exposed) && api.is_named(entry.receiver->name, package)
              ? Entry::Role::inherited
              : Entry::Role::helper;

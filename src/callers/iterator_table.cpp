@@ -46,11 +46,12 @@ std::vector<std::vector<int>> transitions(Iteration iteration) {
 }
 
 /// The contract of Iterator leaves open what may follow forEachRemaining.
-std::size_t kind_of_member(std::string_view member) {
+std::size_t kind_of_member(Api& api, const std::string& type, std::string_view member) {
   member.remove_prefix(member.find('.') + 1);
   const std::string_view name = member.substr(0, member.find('('));
   if (name == "forEachRemaining") return kUnusedKind;
-  return static_cast<std::size_t>(iterator_call(name, member.substr(name.size())));
+  return static_cast<std::size_t>(
+      iterator_call(api.hierarchy(), type, name, member.substr(name.size())));
 }
 
 }  // namespace
@@ -60,7 +61,8 @@ IteratorTable iterator_table(Api& api, const std::map<std::string, std::set<std:
   IteratorTable table;
   for (const auto& [type, names] : members)
     if (is_iterator(api.hierarchy(), type))
-      for (const std::string& member : names) table.kinds[member] = kind_of_member(member);
+      for (const std::string& member : names)
+        table.kinds[member] = kind_of_member(api, type, member);
   if (table.kinds.empty()) return table;
   for (const auto& [type, names] : members)
     for (const std::string& member : names)

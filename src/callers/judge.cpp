@@ -76,7 +76,8 @@ class IteratorJudge {
  private:
   /// A class that is its own iterator may have a `set` that has nothing to do with the protocol.
   IteratorCall kind_of(const Call& call, std::size_t iterator) {
-    const IteratorCall kind = iterator_call(call.name, call.descriptor);
+    const IteratorCall kind =
+        iterator_call(classes_, types_.at(iterator), call.name, call.descriptor);
     const bool is_foreign = kind == IteratorCall::replaces && !calls_[iterator].has_receiver &&
                             !classes_.is_below(types_.at(iterator), "java/util/ListIterator");
     return is_foreign ? IteratorCall::other : kind;
@@ -177,7 +178,8 @@ bool ends_in_plain_loop(classfile::Hierarchy& classes, const Calls& calls, std::
   IteratorUse use = IteratorUse::of_new_iterator();
   bool has_name = false;
   for (std::size_t n = *iterator + 1; n < calls.size(); ++n) {
-    const IteratorCall kind = iterator_call(calls[n].name, calls[n].descriptor);
+    const IteratorCall kind =
+        iterator_call(classes, calls[n].owner, calls[n].name, calls[n].descriptor);
     if (receiver_of(calls[n]) != iterator || calls[n].count > 1 || !use.continues_loop(kind) ||
         !use.allows(kind))
       return false;

@@ -34,6 +34,19 @@ IteratorCall iterator_call(std::string_view name, std::string_view descriptor) {
   return descriptor == "()Z" && name == "hasPrevious" ? IteratorCall::tests_previous : rest;
 }
 
+/// The `next` of a PrimitiveIterator calls them, so there hasNext has to speak for them in any case.
+IteratorCall iterator_call(classfile::Hierarchy& classes, const std::string& iterator,
+                           std::string_view name, std::string_view descriptor) {
+  const IteratorCall call = iterator_call(name, descriptor);
+  if (call != IteratorCall::advances || !analysis::is_among(name, "nextInt nextLong nextDouble"))
+    return call;
+  const std::string type(name.substr(std::string_view("next").size()));
+  const auto test = classes.method(iterator, "hasNext" + type, "()Z");
+  const bool has_own_test = test && !test->method->flags.is_private() &&
+                            !classes.is_below(iterator, "java/util/PrimitiveIterator$Of" + type);
+  return has_own_test ? IteratorCall::other : call;
+}
+
 bool IteratorUse::continues_loop(IteratorCall call) const {
   if (call == IteratorCall::removes) return loop == Loop::at_element;
   return loop != Loop::left && (call == IteratorCall::tests_next || call == IteratorCall::advances);

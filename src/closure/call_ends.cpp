@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Sorts the ends of careful calls: an exception is a failure, a refusal, or an obstacle.
+#include <heapsum/callers/writers.hpp>
 #include <heapsum/drivers/sequence_driver.hpp>
 
 #include "search.hpp"
@@ -7,6 +8,8 @@
 
 namespace heapsum::closure {
 namespace {
+
+constexpr std::size_t kMostUnguarded = 64;  // of one member
 
 bool is_on_instance(const Move& move) {
   return move.member->callable.has_receiver() && move.operands[0].index == 0;
@@ -58,9 +61,15 @@ void Search::note_throw(const Run& run, const Move& move) {
   const bool is_unsupported =
       is_in_loop && m.protocol == IteratorCall::removes &&
       surface_.api().hierarchy().is_below(cause.thrown, "java/lang/UnsupportedOperationException");
-  cause.is_of_plain_loop = is_in_loop && !is_unsupported;
+  const bool is_like_writers = is_refused_like_writers(run, move, cause);
+  cause.is_of_plain_loop = is_in_loop && !is_unsupported && !is_like_writers;
   const Failures::Moves moves = frontier_.moves_to(move);
-  const auto blame = shared_.failures.add(cause, moves, surface_);
+  const auto blame = shared_.failures.add(cause, moves, surface_, [&](const Blame& of_bug) {
+    if (!surface_.is_trusting()) return false;
+    callers::Throw passed = throw_of(world_, start_, run, move, cause, of_bug);
+    passed.is_guarded = is_on_instance(move);
+    return may_be_passed_on(passed, cause);
+  });
   if (!blame || !surface_.is_trusting()) return;
   if (operands_.has_forbidden_null(m, move.operands)) {
     has_nulls_ = true;
@@ -72,6 +81,7 @@ void Search::note_throw(const Run& run, const Move& move) {
   if (move.test != nullptr && thrown == "ConcurrentModificationException" &&
       std::ranges::any_of(moves, &Move::writes_in_query))
     seen.is_of_careful_iteration = false;
+  seen.is_of_careful_iteration &= !is_like_writers;
   auto ground = callers::refusal_of(seen);
   // Only the end of the search shows whether a query guards the call.
   seen.is_guarded = is_on_instance(move);
@@ -79,6 +89,9 @@ void Search::note_throw(const Run& run, const Move& move) {
       seen.is_guarded && guarded == callers::Refusal::no_element) {
     guards_.note_empty(m, move.state);
     if (!ground) guards_.require(m, thrown);
+    if (!ground && blame->label == report::Label::unreached_state &&
+        unguarded_.count(m.shown()) < kMostUnguarded)
+      unguarded_.emplace(m.shown(), std::pair(cause, move));
     ground = guarded;
   }
   if (ground)
@@ -86,7 +99,7 @@ void Search::note_throw(const Run& run, const Move& move) {
                                  [&] { return stores_element(moves); });
   else
     note(m, {Rule::failures_are_confirmed, {}, text_of_obstacle(move, seen)});
-  if (blame->is_ignored) return;
+  if (blame->is_ignored || is_like_writers) return;
   if (is_unsupported) not_removing_.emplace(&m, frontier_[move.state].by.source);
   if (needs_element(m.protocol) && is_on_handle(move) && thrown == "IllegalStateException" &&
       frontier_[move.state].facts.iterator.element == callers::IteratorUse::Element::yielded)
@@ -97,6 +110,48 @@ void Search::note_throw(const Run& run, const Move& move) {
   if (cause.stack.size() > 1 && move.conduct == Conduct::ordinary &&
       thrown != "UnsupportedOperationException")
     only_throwing_.emplace(&m, thrown);
+}
+
+bool Search::is_refused_like_writers(const Run& run, const Move& move, const report::Cause& cause) {
+  const Member& m = *move.member;
+  callers::Api& api = surface_.api();
+  if (!is_on_handle(move) || m.method == nullptr || !surface_.is_iterator(m.receiver) ||
+      !api.hierarchy().is_below(cause.thrown, "java/lang/IllegalStateException") ||
+      !shared_.failures.is_documented_throw(cause))
+    return false;
+  const auto writers = callers::refusing_writers(api, surface_.owner(),
+                                                 api.place(*m.owner, *m.method), cause.thrown);
+  // The run says which of the states that this one stands for it is about.
+  Start start{with_knowledge_of(run, start_.run), start_.held};
+  // The iterator may be that of either instance, and only the first is a receiver.
+  for (std::size_t root = 0; root < kRoots; ++root) {
+    std::swap(start.held[0], start.held[root]);
+    for (const Member& writer : surface_.members())
+      if (start.held[0].is_object() && surface_.is_owner(writer.receiver) &&
+          std::ranges::count(writers, writer.method, &classfile::MethodPlace::method) > 0 &&
+          refuses(writer, start, cause.thrown))
+        return true;
+  }
+  return false;
+}
+
+bool Search::refuses(const Member& writer, const Start& start, const std::string& thrown) {
+  bool has_thrown_it = false;
+  for (const std::vector<From>& operands : operands_.of(writer, start)) {
+    if (operands_.conduct(writer, operands) == Conduct::careless) continue;
+    for (const Run& end : operands_.call(writer, operands, start)) {
+      if (end.obstacle || end.config.outcome().kind == semantics::OutcomeKind::returned)
+        return false;
+      has_thrown_it |= paths_.cause_of(end).thrown == thrown;
+    }
+  }
+  return has_thrown_it;
+}
+
+void Search::add_unguarded() {
+  for (const Obstacle& open : guards_.found(surface_).obstacles)
+    for (auto [at, end] = unguarded_.equal_range(open.what); at != end; ++at)
+      shared_.failures.add(at->second.first, frontier_.moves_to(at->second.second), surface_);
 }
 
 /// A sentinel looks like an element, so the call that stores one also has to take an argument.

@@ -49,13 +49,24 @@ bool has_elements(const std::vector<drivers::TracedCall>& calls) {
 
 }  // namespace
 
-std::optional<Blame> Failures::add(report::Cause& cause, const Moves& moves,
-                                   const Surface& surface) {
-  const Move& call = *moves.back();
+void Failures::mark_users(report::Cause& cause) const {
   for (report::Cause::Frame& frame : cause.stack)
     frame.is_users = classfile::is_of_the_runtime(frame.owner)
                          ? classfile::is_of_the_runtime(request_.owner)
                          : !request_.is_library(frame.owner);
+}
+
+bool Failures::is_documented_throw(report::Cause cause) {
+  mark_users(cause);
+  const Blame blame = blame_of(cause);
+  return blame.is_documented && blame.by == callers::Throw::By::program;
+}
+
+std::optional<Blame> Failures::add(report::Cause& cause, const Moves& moves, const Surface& surface,
+                                   const std::function<bool(const Blame&)>& passes_on) {
+  const Move& call = *moves.back();
+  mark_users(cause);
+  cause.null_arguments.clear();
   const std::size_t first = call.member->callable.has_receiver() ? 1 : 0;
   for (std::size_t n = first; n < call.operands.size(); ++n)
     if (call.operands[n].has_null()) cause.null_arguments.push_back(n - first);
@@ -71,6 +82,11 @@ std::optional<Blame> Failures::add(report::Cause& cause, const Moves& moves,
   if (blame.label == report::Label::null_argument && !cause.null_arguments.empty()) return blame;
   if (blame.label == report::Label::rejected_argument) {
     refusals_.insert(found.site);
+    return blame;
+  }
+  if (passes_on && passes_on(blame)) {
+    refusals_.insert(found.site);
+    passed_on_.insert(found.site);
     return blame;
   }
   note(found, moves, surface);
@@ -186,6 +202,8 @@ void Failures::tell(Evidence& evidence) {
     if (one.reached.confirmed || !one.reached.site.thrown.empty())
       evidence.failures.push_back(one.reached);
   evidence.refusals = refusals_;
+  evidence.passed_on = passed_on_;
+  for (const Tried& one : all_) evidence.passed_on.erase(one.reached.site);
   const bool may_pass = std::ranges::count(evidence.obstacles, nullptr, &Obstacle::only_for) == 0;
   for (const auto& [key, refused] : refused_) {
     const Site& site = std::get<Site>(key);

@@ -18,8 +18,11 @@ class Failures {
 
   /// The last of the moves fails.
   using Moves = std::vector<const Move*>;
-  /// Completes the cause. Returns nothing if the label makes it a suspected bug.
-  std::optional<Blame> add(report::Cause& cause, const Moves& moves, const Surface& surface);
+  /// Completes the cause. Returns nothing if the label makes it a suspected bug, unless the call only `passes_on` a refusal.
+  std::optional<Blame> add(report::Cause& cause, const Moves& moves, const Surface& surface,
+                           const std::function<bool(const Blame&)>& passes_on = {});
+  /// The entry documents the exception, and the program throws it itself.
+  bool is_documented_throw(report::Cause cause);
   /// `stores_element` says whether the earlier moves do.
   void add_refusal(const report::Cause& cause, callers::Refusal ground, const Moves& moves,
                    const Surface& surface, const std::function<bool()>& stores_element);
@@ -57,12 +60,13 @@ class Failures {
   [[nodiscard]] bool is_wanted(const classfile::Method* method) const {
     return request_.methods.empty() || request_.methods.contains(method);
   }
+  void mark_users(report::Cause& cause) const;
   Blame blame_of(const report::Cause& cause);
   void replay(Reached& failure, const std::vector<drivers::TracedCall>& calls);
 
   callers::Api& api_;
   const Request& request_;
-  std::set<Site> open_, refusals_{};
+  std::set<Site> open_, refusals_{}, passed_on_{};
   std::vector<Tried> all_{};
   std::map<std::tuple<Site, Calls, bool, bool, std::vector<std::size_t>>, Blame> blames_{};
   std::map<std::tuple<Site, std::string, callers::Refusal>, Refused>

@@ -19,14 +19,6 @@ constexpr std::uint32_t kRankWithoutNull = 3;
 
 bool passes_null(const Move& move) { return std::ranges::any_of(move.operands, &From::has_null); }
 
-/// Returns the run before a test, restricted to the values for which that test takes its path.
-Run with_knowledge_of(const Run& asked, Run before) {
-  before.config.path = asked.config.path;
-  before.relations = asked.relations;
-  before.symbols = asked.symbols;
-  return before;
-}
-
 }  // namespace
 
 void Search::enter(std::size_t state) {

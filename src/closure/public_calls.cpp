@@ -74,7 +74,8 @@ void Surface::add_protocol() {
     if (callers::is_iterator(api_.hierarchy(), name)) iterators_.insert(name);
   for (Member& m : members_)
     if (m.method != nullptr && is_iterator(m.receiver))
-      m.protocol = callers::iterator_call(*m.method);
+      m.protocol = callers::iterator_call(api_.hierarchy(), m.receiver, m.method->name,
+                                          m.method->descriptor);
 }
 
 void Surface::describe_members() {

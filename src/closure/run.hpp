@@ -139,4 +139,12 @@ struct Run {
   void give_up(Rule rule, std::string why) { obstacle = {rule, {}, std::move(why)}; }
 };
 
+/// Returns the run before a test, restricted to the values for which that test takes its path.
+inline Run with_knowledge_of(const Run& asked, Run before) {
+  before.config.path = asked.config.path;
+  before.relations = asked.relations;
+  before.symbols = asked.symbols;
+  return before;
+}
+
 }  // namespace heapsum::closure

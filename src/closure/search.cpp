@@ -54,6 +54,7 @@ Evidence Search::evidence() && {
   do {
     all = explore();
   } while (std::exchange(must_restart_, false));
+  if (!is_void() || !stop_.empty()) add_unguarded();
   if (std::ranges::count(all.obstacles, nullptr, &Obstacle::only_for) == 0)
     std::ranges::move(omissions(surface_, all, bounded_), std::back_inserter(all.obstacles));
   add_needed_members(all);
@@ -82,6 +83,7 @@ Evidence Search::explore() {
                 [](const Obstacle& o) { return o.rule == Rule::failures_are_confirmed; });
   unless_returning_.clear();
   guards_ = {};
+  unguarded_.clear();
   called_.clear();
   for (const auto& [of, name] : shared_.counters) found_.counters.insert(name);
   called_plainly_.clear();

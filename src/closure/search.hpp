@@ -138,6 +138,12 @@ class Search {
   [[nodiscard]] bool continues_plain_loop(const Move& move) const;
   void note_end(const Run& run, const Move& move);
   void note_throw(const Run& run, const Move& move);
+  /// An iterator documents that it throws this, and a writer of its structure throws it too in the state of the run.
+  bool is_refused_like_writers(const Run& run, const Move& move, const report::Cause& cause);
+  /// Each path of a call of the writer throws, and some throw this.
+  bool refuses(const Member& writer, const Start& start, const std::string& thrown);
+  /// Adds the failures of the members that needed a query, and have none.
+  void add_unguarded();
   bool stores_element(const Failures::Moves& moves);
 
   // differences.cpp
@@ -179,6 +185,8 @@ class Search {
   std::set<std::pair<const Member*, const Member*>> removing_{}, not_removing_{};
   std::set<const Member*> writing_tests_{};  // of iterators
   Guards guards_{};
+  /// The exceptions that are bugs by their label unless a query guards the call, by Member::shown.
+  std::multimap<std::string, std::pair<report::Cause, Move>> unguarded_{};
   std::set<std::string> inert_{}, bounded_{}, attached_{};  // classes
   std::set<const Member*> called_{}, called_plainly_{};
   std::set<const Member*> building_{}, storing_{};  // an instance, an element

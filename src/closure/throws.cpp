@@ -42,8 +42,9 @@ bool is_of_careful_iteration(const Surface& surface, const Move& call, const rep
   const report::Cause::Frame& thrower = cause.stack.front();
   const bool is_of_iterator = cause.thrown == "java/util/ConcurrentModificationException" ||
                               (cause.thrown == "java/util/NoSuchElementException" &&
-                               callers::iterator_call(lower::stem_of_name(thrower.method), "()") ==
-                                   IteratorCall::advances &&
+                               callers::iterator_call(surface.api().hierarchy(), thrower.owner,
+                                                      lower::stem_of_name(thrower.method),
+                                                      "()") == IteratorCall::advances &&
                                asks_has_next(*call.member));
   const auto is_no_second_instance = [](From from) {
     return from.kind == From::Kind::held && from.index != 1;
@@ -102,6 +103,20 @@ bool holds_element(World& world, const Run& run, Location root) {
     }
   });
   return holds;
+}
+
+bool may_be_passed_on(Throw seen, const report::Cause& cause) {
+  // An Optional is the result of a call, so its failure is one in using that.
+  const auto is_of_optional = [](const report::Cause::Frame& frame) {
+    return frame.owner.starts_with("java/util/Optional");
+  };
+  // An index that the method computes itself may be wrong for an empty collection alone.
+  if (seen.thrown.ends_with("IndexOutOfBoundsException") ||
+      seen.thrown.ends_with("/NegativeArraySizeException") ||
+      std::ranges::any_of(cause.stack, is_of_optional))
+    return false;
+  seen.rejects_free_number = seen.rejects_other_argument = seen.is_documented = false;
+  return callers::refusal_of(seen) == callers::Refusal::no_element;
 }
 
 Throw throw_of(World& world, const Start& start, const Run& run, const Move& call,

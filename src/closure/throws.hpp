@@ -15,4 +15,8 @@ bool holds_element(World& world, const Run& run, Location root);
 callers::Throw throw_of(World& world, const Start& start, const Run& run, const Move& call,
                         const report::Cause& cause, const Blame& blame);
 
+/// The exception may be the third case of a refusal, whatever the method would have done with the result. The labels excuse it
+/// only if that is returned as it is.
+bool may_be_passed_on(callers::Throw seen, const report::Cause& cause);
+
 }  // namespace heapsum::closure

@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/files.hpp>
+#include <heapsum/callers/writers.hpp>
 #include <heapsum/lower/store.hpp>
 #include <heapsum/programs/duties.hpp>
 
@@ -96,6 +97,13 @@ std::optional<callers::Breach> Drivers::breach(const callers::Calls& calls,
       return is_true;
     };
   return callers::breach(content_->api, calls, unlocking);
+}
+
+std::vector<classfile::MethodPlace> Drivers::refusing_writers(const callers::Calls& calls,
+                                                              const std::string& iterator,
+                                                              const std::string& thrown) const {
+  const std::lock_guard lock(content_->planning);
+  return callers::refusing_writers(content_->api, calls, iterator, thrown);
 }
 
 void Drivers::install(const Driver& driver) const {

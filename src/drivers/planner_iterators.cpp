@@ -12,8 +12,9 @@ std::vector<const classfile::Method*> Planner::moves_of(const std::string& itera
   for (const classfile::Klass* k : api_.hierarchy().above_of(iterator))
     if (k->file != nullptr)
       for (const classfile::Method& m : k->file->methods)
-        if (callers::iterator_call(m) == callers::IteratorCall::advances && m.flags.is_public() &&
-            !m.flags.is_static() && !m.flags.is_synthetic())
+        if (callers::iterator_call(api_.hierarchy(), iterator, m.name, m.descriptor) ==
+                callers::IteratorCall::advances &&
+            m.flags.is_public() && !m.flags.is_static() && !m.flags.is_synthetic())
           all.push_back(&m);
   return all;
 }
@@ -21,7 +22,8 @@ std::vector<const classfile::Method*> Planner::moves_of(const std::string& itera
 /// An iterator may fail in any way once it is exhausted. A test records how.
 void Planner::require_element(const Object& iterator, const classfile::Method& m) {
   if (wish_.is_test || m.flags.is_static()) return;
-  const callers::IteratorCall call = callers::iterator_call(m);
+  const callers::IteratorCall call =
+      callers::iterator_call(api_.hierarchy(), iterator.type, m.name, m.descriptor);
   if (is_move(call)) {
     const classfile::MemberName test{iterator.type, std::string(callers::test_before(m.name)),
                                      "()Z"};
@@ -42,7 +44,8 @@ void Planner::require_element(const Object& iterator, const classfile::Method& m
 
 bool Planner::is_repeatable_step(const Object& object, const classfile::Method& m) {
   return !wish_.is_careful || !callers::is_iterator(api_.hierarchy(), object.type) ||
-         callers::IteratorUse::of_new_iterator().allows(callers::iterator_call(m));
+         callers::IteratorUse::of_new_iterator().allows(
+             callers::iterator_call(api_.hierarchy(), object.type, m.name, m.descriptor));
 }
 
 }  // namespace heapsum::drivers

@@ -5,11 +5,13 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/callers/writers.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/jml/weave.hpp>
 
 #include "driver_classes.hpp"
 #include "script.hpp"
+#include "script_writers.hpp"
 
 namespace heapsum::drivers {
 namespace {
@@ -37,6 +39,14 @@ class ChosenCalls {
     for (std::size_t n = 0; n < statements_.size() && (n == 0 || ends_[n - 1] <= call); ++n)
       all.push_back(*statements_[n]);
     return all;
+  }
+
+  /// Returns the variable that has the structure whose iterator the last call is on.
+  [[nodiscard]] std::optional<std::size_t> slot_of_structure() const {
+    const auto call = callers::iterated_structure(calls_);
+    for (const auto& [slot, value] : variables_)
+      if (value.kind == Operand::Kind::result && value.call == call) return slot;
+    return {};
   }
 
  private:
@@ -150,6 +160,18 @@ class ChosenCalls {
   callers::Calls calls_{};
 };
 
+/// Returns the driver of a script whose values are given. The key tells it from the other variants with these values.
+std::optional<Driver> variant_of(const Driver& driver, Script script, const jvm::Draws& draws,
+                                 std::string key) {
+  const DriverWish wish{.owner = {}, .method = {}, .values = Values::given, .given = draws};
+  for (const std::string& line : driver.java(draws, Notation::statements)) key += line;
+  auto made = driver_classes(
+      script, wish,
+      fmt::format("{}a{:016x}", driver.classes.begin()->first, std::hash<std::string>{}(key)));
+  if (!made) return {};
+  return Driver{std::make_shared<Script>(std::move(script)), *std::move(made), draws};
+}
+
 }  // namespace
 
 callers::Calls Driver::calls(const jvm::Draws& draws) const {
@@ -171,14 +193,19 @@ std::optional<Driver> Driver::asking(const jvm::Draws& draws, std::size_t move,
        n > 1; --n)
     asked.setup.insert(asked.setup.end(), {{Statement::Kind::action, moving.value},
                                            {Statement::Kind::condition, is_true}});
-  const DriverWish wish{.owner = {}, .method = {}, .values = Values::given, .given = draws};
-  std::string key = std::to_string(move);
-  for (const std::string& line : java(draws, Notation::statements)) key += line;
-  auto made = driver_classes(
-      asked, wish,
-      fmt::format("{}a{:016x}", classes.begin()->first, std::hash<std::string>{}(key)));
-  if (!made) return {};
-  return Driver{std::make_shared<Script>(std::move(asked)), *std::move(made), draws};
+  return variant_of(*this, std::move(asked), draws, std::to_string(move));
+}
+
+std::optional<Driver> Driver::writing(const jvm::Draws& draws, std::size_t call,
+                                      const classfile::MethodPlace& writer) const {
+  const ChosenCalls chosen(*script, draws);
+  const auto structure = chosen.slot_of_structure();
+  if (!structure) return {};
+  Script tried{.slots = script->slots, .setup = chosen.up_to(call)};
+  tried.setup.pop_back();
+  tried.last = {{Statement::Kind::action, call_of_writer(*structure, writer)}};
+  return variant_of(*this, std::move(tried), draws,
+                    fmt::format("{}{}{}", call, writer.method->name, writer.method->descriptor));
 }
 
 }  // namespace heapsum::drivers

@@ -96,6 +96,8 @@ class Api {
 
 /// The class and the classes around it are public.
 bool is_public(const classfile::ClassFile& c);
+/// The method is synthetic, or heapsum has woven it in for a JML contract. No source has it.
+bool is_generated(const classfile::ClassFile& c, const classfile::Method& m);
 /// Returns "p/q" for "p/q/C".
 std::string package_of(std::string_view internal_name);
 /// Finds "m(I)V" among the methods that the class declares; null if there is none.

@@ -74,11 +74,14 @@ bool ends_iteration(std::string_view method);
 
 /// The class is an Iterator or an Enumeration.
 bool is_iterator(classfile::Hierarchy& classes, const std::string& name);
-/// The method is one of such a class.
+/// The method is one of such a class. Its name alone does not tell whether it is a move.
 IteratorCall iterator_call(std::string_view name, std::string_view descriptor);
 inline IteratorCall iterator_call(const classfile::Method& m) {
   return iterator_call(m.name, m.descriptor);
 }
+/// The same for an iterator of this class. It may have a test of its own for nextInt and its like, which are then not moves.
+IteratorCall iterator_call(classfile::Hierarchy& classes, const std::string& iterator,
+                           std::string_view name, std::string_view descriptor);
 /// Returns "hasNext" for "next". The method with this name moves the iterator.
 std::string_view test_before(std::string_view move);
 

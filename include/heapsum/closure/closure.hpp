@@ -87,6 +87,7 @@ struct Evidence {
   std::uint64_t states = 0, work = 0;
   std::vector<Reached> failures{};
   std::set<Site> refusals{};
+  std::set<Site> passed_on{};  // those of them that are the JDK's, and bugs by their label alone
   std::vector<Obstacle> obstacles{};
   std::set<const classfile::Method*> called{};
   std::set<Line> lines{};            // that ran

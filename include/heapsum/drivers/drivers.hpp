@@ -111,6 +111,9 @@ struct Driver {
   /// Returns a driver that makes the calls before the move with this index, and then the test. It returns what the test does.
   [[nodiscard]] std::optional<Driver> asking(const jvm::Draws& draws, std::size_t move,
                                              const callers::Call& test) const;
+  /// Returns a driver that calls a writer of the structure in place of the call with this index, which is on an iterator of it.
+  [[nodiscard]] std::optional<Driver> writing(const jvm::Draws& draws, std::size_t call,
+                                              const classfile::MethodPlace& writer) const;
   /// Some of the values belong to the prefix, and the last calls have values of their own.
   [[nodiscard]] bool has_prefix(const jvm::Draws& draws) const;
   [[nodiscard]] InputTraits traits(const jvm::Draws& draws) const;
@@ -131,6 +134,9 @@ class Drivers {
   /// Asks callers::breach. The caller's runs may use these drivers.
   [[nodiscard]] std::optional<callers::Breach> breach(const callers::Calls& calls,
                                                       const callers::Caller& caller) const;
+  /// Asks callers::refusing_writers.
+  [[nodiscard]] std::vector<classfile::MethodPlace> refusing_writers(
+      const callers::Calls& calls, const std::string& iterator, const std::string& thrown) const;
   /// Writes the class files, unless they are there.
   void install(const Driver& driver) const;
   /// Installs a driver whose values are not drawn, for as long as the target lives. The target's program grows while it runs

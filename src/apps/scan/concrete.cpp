@@ -5,6 +5,7 @@
 #include <array>
 #include <utility>
 
+#include <heapsum/apps/check/refusing_writers.hpp>
 #include <heapsum/blame/failed_runs.hpp>
 #include <heapsum/classfile/descriptor.hpp>
 
@@ -117,7 +118,7 @@ class ConcretePass {
 
   [[nodiscard]] Defect defect_of(const drivers::Driver& driver, const jvm::FailedRun& run) const {
     Defect d = blame::defect_of(run, with_.collection.labeller(), attempt_.is_library);
-    d.scenario.calls = driver.calls(run.draws);
+    d.scenario.calls = check::calls_of_failure(with_.drivers, driver, run.draws, d, attempt_);
     return d;
   }
 

@@ -3,11 +3,26 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include <heapsum/blame/failed_runs.hpp>
+#include <heapsum/callers/writers.hpp>
 #include <heapsum/calls/walks.hpp>
 
 namespace heapsum::scan {
 namespace {
+
+/// The names of a failing walk are the members that throw the same exception in place of its last call.
+void add_refusing_writer(const jvm::Walk& walk, const ConcreteContext& context,
+                         report::Defect& to) {
+  const report::Cause& cause = to.cause.value();
+  for (const classfile::MethodPlace& writer :
+       context.drivers.refusing_writers(walk.as_data, cause.stack.back().owner, cause.thrown)) {
+    const std::string member = fmt::format(".{}{}", writer.method->name, writer.method->descriptor);
+    if (std::ranges::any_of(walk.names, [&](const auto& name) { return name.ends_with(member); }))
+      return callers::add_refusal_of_writer(writer, to.scenario.calls);
+  }
+}
 
 Failed failure_of(const jvm::Walk& walk, const ConcreteContext& context,
                   const check::Attempt& attempt) {
@@ -25,6 +40,7 @@ Failed failure_of(const jvm::Walk& walk, const ConcreteContext& context,
   for (const jvm::Walk::Call& call : walk.calls)
     d.scenario.statements.push_back(call.statement + ";");
   d.scenario.calls = walk.as_data;
+  if (d.cause && !d.cause->stack.empty()) add_refusing_writer(walk, context, d);
   return failed;
 }
 

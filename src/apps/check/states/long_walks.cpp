@@ -148,7 +148,8 @@ class LongWalks {
   bool is_refused(const jvm::Walk& walk, const report::Cause& cause, const closure::Blame& blame) {
     const callers::Call& call = walk.as_data.back();
     const bool is_move = callers::is_iterator(api_.hierarchy(), call.owner) &&
-                         callers::is_move(callers::iterator_call(call.name, call.descriptor));
+                         callers::is_move(callers::iterator_call(api_.hierarchy(), call.owner,
+                                                                 call.name, call.descriptor));
     if (is_move || blame.label == report::Label::unreached_state) return false;
     if (found_.refusals.contains(closure::site_of(cause))) return true;
     callers::Throw seen{

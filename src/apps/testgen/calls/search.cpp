@@ -2,6 +2,7 @@
 // Fills a pool for the class, the cheap rounds first, and turns its sequences into tests.
 #include <algorithm>
 
+#include <heapsum/cage/temporary_folder.hpp>
 #include <heapsum/calls/readings.hpp>
 #include <heapsum/calls/shared_state.hpp>
 #include <heapsum/calls/walks.hpp>
@@ -290,9 +291,12 @@ class CallSearch {
     if (until(kEndOfRuns).is_cancelled()) run_after_interrupt();
     found_.tests = tests_of(runs_);
     const Faults faults(*list_.project);
+    const cage::Scratch folder = cage::temporary_folder();
+    const drivers::Drivers drivers(api_, list_.java->place(), {}, folder.path());
     for (CallTest& test : found_.tests)
       if (test.is_defect)
-        test.fault = faults.of(pool_.sequences()[test.sequence], runs_[test.sequence].value());
+        test.fault =
+            faults.of(pool_.sequences()[test.sequence], runs_[test.sequence].value(), drivers);
     found_.branches = pool_.branches();
     const calls::Goals met = found_.goals();
     for (const Entry& entry : found_.entries)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ final class FailingWalks extends Walks {
   private final Set<String> examined = new HashSet<>();
   private final List<List<Term>> failing = new ArrayList<>();
   private final List<String> keys = new ArrayList<>();
+  /** The failures that these members have shared. Each is examined once more, in a state that one of them does not refuse. */
+  private final Map<String, Set<String>> refusedBy = new HashMap<>();
   /** Each walk ends with the collection law, and only that may fail. */
   private final boolean isOfLaw;
   private Manners manners;
@@ -81,12 +84,16 @@ final class FailingWalks extends Walks {
       return true;
     }
     String key = outcome == Run.VOID || isOfLaw != outcome.text.endsWith(".BrokenLaw") ? null : new Trial(run.thrown).key();
-    if (key != null && !examined.contains(key) && !keys.contains(key)) {
+    Throwable thrown = run.thrown;
+    boolean isNew = key != null && !examined.contains(key) && !keys.contains(key);
+    Set<String> tried = isNew ? refusedBy.getOrDefault(key, Set.of()) : Set.of();
+    boolean areRefusing = tried.stream().allMatch(member -> RefusingMembers.refuses(member, calls, thrown, run));
+    if (isNew && (tried.isEmpty() || !areRefusing)) {
       failing.add(List.copyOf(calls));
       keys.add(key);
     }
     calls.remove(calls.size() - 1);
-    return true;
+    return areRefusing;
   }
 
   private Term lawOf(Term instance) {
@@ -128,7 +135,11 @@ final class FailingWalks extends Walks {
       if (least == null || !examined.add(key) || least.size() < SHORTEST && least.stream().noneMatch(t -> t.kind == Term.Kind.CHAIN)) continue;
       Run alone = version.fresh().begin();
       alone.fuel = Trial.LONG_FUEL;
-      if (needed(least, alone, key) == least.size()) keep(least, alone, least.size() - 1, Set.of(), new Trial(alone.thrown));
+      if (needed(least, alone, key) != least.size()) continue;
+      Trial failure = new Trial(alone.thrown);
+      Set<String> refusing = RefusingMembers.of(least, alone.thrown, this);
+      if (!refusing.isEmpty() && refusedBy.putIfAbsent(key, refusing) == null) examined.remove(key);
+      keep(least, alone, least.size() - 1, refusing, failure);
     }
     return true;
   }
