@@ -10,6 +10,9 @@
 
 namespace heapsum::check {
 
+/// The search knows neither contracts nor --unknown.
+bool states_apply_to(const programs::Project& project, const std::string& owner);
+
 class StateSearcher {
  public:
   /// The attempt gives the budget, the JVM and the libraries.
@@ -17,7 +20,6 @@ class StateSearcher {
                 callers::Access access, Attempt attempt);
 
   callers::Api& api() { return api_; }
-  /// The search knows neither contracts nor --unknown.
   [[nodiscard]] bool applies_to(const std::string& owner) const;
   /// Returns the class whose public calls run the methods of this one. A linked class stands for those inside it.
   std::string structure_of(const std::string& owner);

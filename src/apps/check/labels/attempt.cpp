@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/apps/check/refusing_writers.hpp>
 #include <heapsum/report/describe.hpp>
 
 #include "method.hpp"
@@ -113,7 +114,8 @@ Attempted attempt_driver(const drivers::Drivers& drivers, const drivers::Driver&
     on_values.is_wanted = [&](const report::Defect& d) {
       if (!d.cause || !d.cause->is_by_throw) return attempt.is_wanted(d);
       report::Defect by_calls = d;
-      by_calls.scenario.calls = driver.calls(driver.draws_in(d.scenario));
+      by_calls.scenario.calls =
+          calls_of_failure(drivers, driver, driver.draws_in(d.scenario), d, attempt);
       return attempt.is_wanted(by_calls);
     };
   Attempted all = within_memory(
@@ -124,7 +126,7 @@ Attempted attempt_driver(const drivers::Drivers& drivers, const drivers::Driver&
   for (report::Defect& d : all.defects) {
     const jvm::Draws draws = driver.draws_in(d.scenario);
     d.scenario.statements = driver.java(draws, drivers::Notation::statements);
-    d.scenario.calls = driver.calls(draws);
+    d.scenario.calls = calls_of_failure(drivers, driver, draws, d, attempt);
     d.made_by = driver.java(draws, drivers::Notation::calls);
   }
   return all;

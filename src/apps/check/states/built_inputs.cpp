@@ -42,7 +42,10 @@ void use_built_inputs(programs::Wanted& wanted, Settings& settings) {
 }
 
 bool suits_built_inputs(const programs::TargetList& list) {
-  if (!list.project) return false;
+  const auto applies = [&](const std::string& file) {
+    return states_apply_to(*list.project, file);
+  };
+  if (!list.project || !std::ranges::all_of(list.project->files(), applies)) return false;
   callers::Api api(list.project->class_path(), {}, callers::Access::package);
   return std::ranges::any_of(list.project->classes(), [&](const std::string& name) {
     return classfile::top_level(name) == name && callers::only_stores_elements(api, name);
@@ -186,6 +189,7 @@ void BuiltInputs::check_class(const std::string& owner, std::vector<Row>& rows,
     found = searcher_->search(std::move(request), end);
   work_ += found.work;
   invariants_.insert(found.invariants.begin(), found.invariants.end());
+  passed_on_.insert(found.passed_on.begin(), found.passed_on.end());
   if (found.doubts(nullptr).empty() && found.failures.empty() && !has_entry())
     std::erase_if(rows, [&](const Row& row) {
       if (has_run(row.entry, *row.method, found)) return false;
@@ -324,6 +328,7 @@ void BuiltInputs::add_seeded_calls() {
 
 /// The brief scans have judged the other rules, but do not know the structure. A fact that excludes a failure is printed.
 bool BuiltInputs::admits(const report::Defect& by_calls, const std::string& owner) {
+  if (by_calls.cause && passed_on_.contains(closure::site_of(*by_calls.cause))) return false;
   const callers::Calls& calls = by_calls.scenario.calls;
   const auto breach = callers::breach(searcher_->api(), calls, {{callers::Rule::nodes}, owner});
   if (!breach) return true;

@@ -49,7 +49,8 @@ class BuiltInputs {
   programs::TargetList stateless_;
   const programs::Selection selection_{list_.project->wanted()};
   std::map<std::string, std::vector<Row>> classes_{};
-  std::set<std::string> invariants_{};  // that ran
+  std::set<std::string> invariants_{};   // that ran
+  std::set<closure::Site> passed_on_{};  // refusals that the labels of seeded calls take for bugs
   report::Grounds grounds_{};
   Work work_ = 0;
 };

@@ -25,11 +25,15 @@ StateSearcher::StateSearcher(const programs::Project& project, const blame::Labe
   attempt_.how.limits.max_array_length = closure::kChosenLength;
 }
 
-bool StateSearcher::applies_to(const std::string& owner) const {
+bool states_apply_to(const programs::Project& project, const std::string& owner) {
   // A class whose only annotation is @Nullable has nothing to check.
-  const auto subject = project_.subject(owner);
-  return project_.wanted().unknown.empty() &&
+  const auto subject = project.subject(owner);
+  return project.wanted().unknown.empty() &&
          (!subject->has_contracts() || subject->clauses().empty());
+}
+
+bool StateSearcher::applies_to(const std::string& owner) const {
+  return states_apply_to(project_, owner);
 }
 
 std::string StateSearcher::structure_of(const std::string& owner) {
@@ -69,7 +73,11 @@ closure::Replayed StateSearcher::example(const drivers::Driver& driver, const cl
 }
 
 report::Defect StateSearcher::defect_of(const jvm::FailedRun& run) const {
-  return blame::defect_of(run, labeller_, attempt_.is_library);
+  // As in the search, the frames of the JDK are the user's only if a class of the JDK is checked.
+  return blame::defect_of(run, labeller_, [&](const std::string& name) {
+    return classfile::is_of_the_runtime(name) ? !classfile::is_of_the_runtime(project_.files()[0])
+                                              : attempt_.is_library(name);
+  });
 }
 
 report::Label StateSearcher::label(const report::Cause& cause) const {
