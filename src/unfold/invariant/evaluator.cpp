@@ -182,7 +182,7 @@ class Evaluator {
     if (is_dead()) return logic_.no;
     const Expr result = computed(logic_, e, type_of(at_), {a, b});
     const Expr exact = unwrapped(result);
-    if (!hooks_.may_wrap) return result;
+    if (!hooks_.may_wrap || (hooks_.effects != nullptr && is(exact, result))) return result;
     // With other operands, such as a known distance of a shift, the same operation may have an exact value.
     const Expr overflows =
         is(exact, result) ? logic_.yes : logic_.negated(logic_.is_input(exact, type_of(at_)));

@@ -8,6 +8,7 @@
 
 #include "summaries/invariant/induction.hpp"
 #include "summaries/learn/learner.hpp"
+#include "summaries/prefix.hpp"
 
 namespace heapsum::unfold {
 namespace trees {
@@ -22,10 +23,12 @@ bool is_solved(Subject& subject, const std::vector<Clause>& clauses, const Predi
                ? logic.all(instances(solution[use.predicate], predicates[use.predicate], use))
                : logic.yes;
   };
+  Prefix told(subject.facts);
   return std::ranges::all_of(clauses, [&](const Clause& clause) {
-    const Scope scope(subject.facts);
-    subject.facts.add(logic.all(clause.facts));
-    for (const Use& use : clause.uses) subject.facts.add(meaning(use));
+    Exprs given;
+    for (const Use& use : clause.uses) given.push_back(meaning(use));
+    given.insert(given.end(), clause.facts.begin(), clause.facts.end());
+    told.become(given);
     Exprs claims{clause.head ? logic.implies(clause.assumed, meaning(*clause.head)) : logic.yes};
     for (const Clause::Obligation& obligation : clause.obligations)
       claims.push_back(logic.negated(obligation.fails));
@@ -33,17 +36,26 @@ bool is_solved(Subject& subject, const std::vector<Clause>& clauses, const Predi
   });
 }
 
+/// The clauses of the method with one kind of arithmetic.
+struct Attempt {
+  Attempt(const Measures& m, Outline known, Overflow kind)
+      : overflow(kind), outline(std::move(known)), system(clauses_of_method(m, outline, kind)) {}
+
+  Overflow overflow;
+  Outline outline;
+  System system;
+};
+
 /// The same lemmas may do without the bound on nodes.
-bool holds_without_bound(const Measures& unbounded, Outline outline, const Solution& solution) {
-  const Exprs first =
-      outline.predicates.empty() ? Exprs{} : values_of(outline.predicates[0].places);
+bool holds_without_bound(const Measures& unbounded, const Attempt& solved,
+                         const Solution& solution) {
+  const auto formals = [](const Attempt& a) {
+    return a.outline.predicates.empty() ? Exprs{} : values_of(a.outline.predicates[0].places);
+  };
   try {
-    const System system = clauses_of_method(unbounded, outline);
-    const bool has_same_formals =
-        outline.predicates.empty() ||
-        std::ranges::equal(first, values_of(outline.predicates[0].places), is);
-    return has_same_formals &&
-           is_solved(unbounded.subject, system.clauses, outline.predicates, solution);
+    const Attempt again(unbounded, solved.outline, solved.overflow);
+    return std::ranges::equal(formals(solved), formals(again), is) &&
+           is_solved(unbounded.subject, again.system.clauses, again.outline.predicates, solution);
   } catch (const Unproved&) {
     return false;
   }
@@ -68,35 +80,56 @@ std::vector<TreeProof::Summary> summaries_of(Subject& subject, const Predicates&
   return all;
 }
 
-TreeProof proved(Subject& subject) {
-  constexpr auto kStages = std::to_array<Language>({{2, false}, {2, true}, {3, true}});
-  const Dimensions dimensions(subject);
-  const Measured invariant = measured(subject, dimensions);
-  const Measures bounded = with_bound(invariant.measures);
-  Outline outline;
-  const System system = clauses_of_method(bounded, outline);
-  const AtomFinder finder(bounded, dimensions, system.holes);
-  std::optional<Clause::Obligation> open;
-  for (const Language language : kStages) {
-    std::vector<Atoms> atoms;
-    for (const Predicate& predicate : outline.predicates)
-      atoms.push_back(finder.of(predicate, language));
-    const auto solution =
-        learned(subject, system.clauses, outline.predicates, atoms, language.width);
-    if (!solution) {
-      open = solution.error();
-      continue;
+class Prover {
+ public:
+  explicit Prover(Subject& subject)
+      : subject_(subject),
+        dimensions_(subject),
+        invariant_(measured(subject, dimensions_)),
+        bounded_(with_bound(invariant_.measures)) {}
+
+  TreeProof proof() {
+    constexpr auto kStages = std::to_array<Language>({{2, false}, {2, true}, {3, true}});
+    const Attempt exact(bounded_, {}, Overflow::excluded);
+    std::optional<Attempt> wrapping;
+    for (const Language language : kStages) {
+      auto found = proof_by(exact, language);
+      if (!found && found.error().what == kOverflow)
+        found = proof_by(
+            wrapping ? *wrapping : wrapping.emplace(bounded_, exact.outline, Overflow::wraps),
+            language);
+      if (found) return std::move(found).value();
+      if (language.width == kStages.back().width)
+        throw Unproved{Unproved::Kind::open, found.error().what, found.error().where};
     }
-    if (!is_solved(subject, system.clauses, outline.predicates, solution.value()))
-      throw Unproved{Unproved::Kind::limit, "the solver did not confirm the summaries"};
-    return {summaries_of(subject, outline.predicates, atoms, solution.value()),
-            !holds_without_bound(invariant.measures, outline, solution.value()),
-            std::ranges::any_of(subject.task.plan.recursions,
-                                [](const Recursion& r) { return !r.loop; }),
-            invariant.errors};
+    HS_CHECK(false);
   }
-  throw Unproved{Unproved::Kind::open, open->what, open->where};
-}
+
+ private:
+  Result<TreeProof, Clause::Obligation> proof_by(const Attempt& attempt, Language language) {
+    const Predicates& predicates = attempt.outline.predicates;
+    const AtomFinder finder(bounded_, dimensions_, attempt.system.holes);
+    std::vector<Atoms> atoms;
+    for (const Predicate& predicate : predicates) atoms.push_back(finder.of(predicate, language));
+    const auto solution =
+        learned(subject_, attempt.system.clauses, predicates, atoms, language.width);
+    if (!solution) return Failure{solution.error()};
+    if (!is_solved(subject_, attempt.system.clauses, predicates, solution.value()))
+      throw Unproved{Unproved::Kind::limit, "the solver did not confirm the summaries"};
+    // The bound may have made a test of the invariant needless.
+    const bool needs_bound = bounded_.tests.size() < invariant_.measures.tests.size() ||
+                             !holds_without_bound(invariant_.measures, attempt, solution.value());
+    return TreeProof{summaries_of(subject_, predicates, atoms, solution.value()), needs_bound,
+                     std::ranges::any_of(subject_.task.plan.recursions,
+                                         [](const Recursion& r) { return !r.loop; }),
+                     invariant_.errors};
+  }
+
+  Subject& subject_;
+  const Dimensions dimensions_;
+  const Measured invariant_;
+  const Measures bounded_;
+};
 
 }  // namespace
 }  // namespace trees
@@ -105,7 +138,7 @@ Result<TreeProof, Unproved> prove_for_any_size(TreeTask task, const Limits& limi
   const Names names = task.names;
   try {
     trees::Subject subject(std::move(task), limits, costs);
-    return trees::proved(subject);
+    return trees::Prover(subject).proof();
   } catch (Unproved& why) {
     return Failure{std::move(why)};
   } catch (const Misfit& misfit) {

@@ -18,7 +18,7 @@ namespace heapsum::check {
 namespace {
 
 /// Whoever asks for --keeps wants this proof. Without it, the proof is only one more way beyond the bounds.
-constexpr task::Work kWorkOnTrees = 40'000'000, kWorkOnTreesUnasked = 2'000'000;
+constexpr task::Work kWorkOnTrees = 10'000'000, kWorkOnTreesUnasked = 1'000'000;
 
 /// Returns the throws that have counterexamples, or nothing if some other failure has one.
 std::optional<unfold::Refusals> known_throws(const syntax::Program& program,
@@ -66,7 +66,7 @@ Result<unfold::TreeProof, unfold::Unproved> attempted(const task::Task& task,
   const task::Work most =
       std::min(task.settings.budget.max_work.value_or(~task::Work{0}),
                syntax::keeps_invariants(program) ? kWorkOnTrees : kWorkOnTreesUnasked);
-  constexpr unsigned kEffortOfQuery = 2'000;
+  constexpr unsigned kEffortOfQuery = 10'000;
   unfold::Costs costs;
   unfold::Limits limits{.of_solver = {kEffortOfQuery, task.settings.budget.until(task.deadline)},
                         .is_out_of_work = [&] { return costs.work > most; }};

@@ -5,10 +5,10 @@
 
 namespace heapsum::unfold::trees {
 
-Whole::Whole(const Measures& m, std::function<const Holes&()> holes, Path& path, Forest& forest)
+Whole::Whole(const Measures& m, const std::optional<Holes>& holes, Path& path, Forest& forest)
     : m_(m),
       logic_(m.logic),
-      holes_(std::move(holes)),
+      holes_(holes),
       path_(path),
       forest_(forest),
       first_(forest.unknown_tree()),
@@ -59,7 +59,7 @@ void Whole::put_under(const Context& context, const Expr& node) {
     forest_.cell_at(node)->parent = context.up;
     return;
   }
-  path_.assume(logic_.both(holes_().is_empty(context), root_ == node));
+  path_.assume(logic_.both(holes_->is_empty(context), root_ == node));
   names_.insert_or_assign(root_, node);
   names_.insert_or_assign(context.up, logic_.null);
   forest_.cell_at(node)->parent = logic_.null;
@@ -70,7 +70,7 @@ void Whole::put_under(const Context& context, const Expr& node) {
 
 /// The cases are those of the definition of a context.
 void Whole::open_parent() {
-  const Holes& holes = holes_();
+  const Holes& holes = *holes_;
   const Context inner = *context_;
   std::size_t link = 0;
   while (link + 1 < m_.below.size() && !path_.decide(path_.fresh(logic_.yes))) ++link;
@@ -93,7 +93,7 @@ void Whole::open_parent() {
 
 /// What is open must fit its context. Then the whole is some valid tree.
 void Whole::close() {
-  const Holes& holes = holes_();
+  const Holes& holes = *holes_;
   Taken taken{Taken::For::writing};
   const Forest::Tree open = forest_.fold(highest_, taken);
   path_.require(logic_.both(open.is_valid, holes.fits(open.measure, *context_)),
@@ -150,14 +150,14 @@ Context Whole::step_down(const Context& outer, const Expr& node, std::size_t lin
   Taken again{Taken::For::writing};
   level.children[link] = is_as_before ? cell.opened->measures[link]
                                       : forest_.fold((*cell.children)[link], again).measure;
-  const Context inner = holes_().below(outer, level, link);
-  parts.push_back(holes_().is_below(inner, outer, level, link));
+  const Context inner = holes_->below(outer, level, link);
+  parts.push_back(holes_->is_below(inner, outer, level, link));
   path_.require(logic_.all(parts), "a node above the cursor of a loop may be invalid");
   return inner;
 }
 
 Zipper Whole::zipper_at(const Expr& cursor, Taken& taken) {
-  const Holes& holes = holes_();
+  const Holes& holes = *holes_;
   const Expr highest = context_ ? highest_ : named(root_);
   auto way = is(cursor, logic_.null) ? std::nullopt : way_to(highest, cursor, {});
   if (!way) {  // then it stands for the empty tree
@@ -179,7 +179,7 @@ Zipper Whole::zipper_at(const Expr& cursor, Taken& taken) {
 }
 
 Zipper Whole::become_unknown() {
-  const Holes& holes = holes_();
+  const Holes& holes = *holes_;
   Zipper zipper{forest_.unknown_top(), holes.unknown(forest_.fresh())};
   const Context& context = zipper.context;
   Exprs facts{holes.is_typed(context), holes.has_parent(zipper.top.fields, context.up),

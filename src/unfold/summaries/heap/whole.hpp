@@ -15,8 +15,8 @@ struct Zipper {
 
 class Whole {
  public:
-  /// `holes` is asked only if a loop needs it.
-  Whole(const Measures& m, std::function<const Holes&()> holes, Path& path, Forest& forest);
+  /// Only a loop with a cursor needs the holes.
+  Whole(const Measures& m, const std::optional<Holes>& holes, Path& path, Forest& forest);
 
   [[nodiscard]] const Expr& root() const { return root_; }
   void set_root(const Expr& node);
@@ -53,7 +53,7 @@ class Whole {
 
   const Measures& m_;
   Logic& logic_;
-  std::function<const Holes&()> holes_;
+  const std::optional<Holes>& holes_;
   Path& path_;
   Forest& forest_;
   Measure first_;

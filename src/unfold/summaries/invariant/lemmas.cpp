@@ -53,16 +53,21 @@ Exprs guesses_of(Measures& m) {
   return all;
 }
 
-/// Returns the term without the wrap-around of those operations that the facts keep within their types.
-Expr without_wraps(Subject& subject, const Expr& e, ExprMap<Expr>& images) {
+/// Returns the term without the wrap-arounds and the cases that the facts make needless.
+Expr simplified(Subject& subject, const Expr& e, ExprMap<Expr>& images) {
   if (const auto known = images.find(e); known != images.end()) return known->second;
   Expr image = e;
-  if (const Expr exact = unwrapped(e); !is(exact, e) && subject.proves(e == exact)) {
-    image = without_wraps(subject, exact, images);
+  Exprs simpler;
+  if (kind_of(e) == Z3_OP_ITE)
+    simpler = is(unwrapped(e), e) ? Exprs{e.arg(2), e.arg(1)} : Exprs{unwrapped(e)};
+  const auto same =
+      std::ranges::find_if(simpler, [&](const Expr& form) { return subject.proves(e == form); });
+  if (same != simpler.end()) {
+    image = simplified(subject, *same, images);
   } else if (e.num_args() > 0) {
     const Exprs operands = operands_of(e);
     Exprs changed;
-    for (const Expr& operand : operands) changed.push_back(without_wraps(subject, operand, images));
+    for (const Expr& operand : operands) changed.push_back(simplified(subject, operand, images));
     image = replaced(subject.logic, e, operands, changed);
   }
   return images.emplace(e, image).first->second;
@@ -109,7 +114,7 @@ Measures with_bound(Measures m) {
   m.subject.facts.add(m.is_typed(m.own, Measures::Part::root));
   ExprMap<Expr> images;
   for (Exprs* terms : {&m.definitions, &m.tests})
-    for (Expr& term : *terms) term = without_wraps(m.subject, term, images);
+    for (Expr& term : *terms) term = simplified(m.subject, term, images);
   std::erase_if(m.tests, [&](const Expr& test) { return m.subject.proves(test); });
   return m;
 }

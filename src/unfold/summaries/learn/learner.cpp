@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "summaries/learn/points.hpp"
+#include "summaries/prefix.hpp"
 
 namespace heapsum::unfold::trees {
 namespace {
@@ -67,6 +68,7 @@ class Learner {
         if (open_claims(c).empty()) continue;
         is_stable = false;
         if (const auto failed = settle(c)) return Failure{*failed};
+        if (states_[c].dead && stands(*states_[c].dead)) bury_neighbours(c);
       }
     return needed();
   }
@@ -144,8 +146,8 @@ class Learner {
   std::optional<Clause::Obligation> settle(std::size_t c) {
     const Clause& clause = clauses_[c];
     instantiate(c);
+    told_.become(clause.facts);
     const Scope scope(subject_.facts);
-    subject_.facts.add(logic_.all(clause.facts));
     switches_used_ = 0;
     std::map<Claim, Expr> given;
     for (std::vector<Claim> claims; !(claims = open_claims(c)).empty();) {
@@ -170,6 +172,30 @@ class Learner {
       subject_.facts.add(!assumptions.back());
     }
     return std::nullopt;
+  }
+
+  /// The lemmas that exclude a path often exclude its beginning, and so all the paths that share it.
+  void bury_neighbours(std::size_t c) {
+    const Clause& dead = clauses_[c];
+    const Core core = *states_[c].dead;
+    Exprs lemmas;
+    for (const Claim claim : core) lemmas.push_back(at_all_uses(c, claim));
+    const auto is_same = [](const Use& a, const Use& b) {
+      return a.predicate == b.predicate && std::ranges::equal(a.arguments, b.arguments, is);
+    };
+    std::size_t excluded = dead.facts.size();
+    for (std::size_t next = c + 1; next < clauses_.size(); ++next) {
+      if (!std::ranges::equal(dead.uses, clauses_[next].uses, is_same)) return;
+      if (const std::size_t shared = common_length(dead.facts, clauses_[next].facts);
+          shared < excluded) {
+        if (open_claims(next).empty()) continue;
+        told_.become(
+            {dead.facts.begin(), dead.facts.begin() + static_cast<std::ptrdiff_t>(shared)});
+        if (subject_.check(lemmas) != Answer::unsat) return;
+        excluded = shared;
+      }
+      states_[next].dead = core;
+    }
   }
 
   [[nodiscard]] Expr at_all_uses(std::size_t c, Claim claim) const {
@@ -254,6 +280,7 @@ class Learner {
   std::vector<Guessed> lemmas_;
   std::vector<Guess> guesses_;
   std::vector<State> states_;
+  Prefix told_{subject_.facts};
   Exprs switches_;
   std::size_t switches_used_ = 0;
 };

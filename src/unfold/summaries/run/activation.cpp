@@ -9,10 +9,12 @@ namespace heapsum::unfold::trees {
 
 using semantics::OutcomeKind;
 
-System clauses_of_method(const Measures& m, Outline& outline) {
+System clauses_of_method(const Measures& m, Outline& outline, Overflow overflow) {
   for (;;) {
     System system;
-    Activation::Shared shared{m, outline, system};
+    Activation::Shared shared{m, outline, system, overflow};
+    const auto has_cursor = [](const auto& one) { return one.second.cursor.has_value(); };
+    if (std::ranges::any_of(outline.signatures, has_cursor)) system.holes.emplace(m);
     try {
       Path::explore(m.subject, system.clauses,
                     [&](Path& path) { Activation(shared, path).run_entry(); });
@@ -46,20 +48,21 @@ Activation::Activation(Shared& shared, Path& path)
       unused.push_back(logic_.default_of(type));
     if (!path_.decide(guard)) return unused;
     path_.at = start_of(subject_.program, recursions_[id]);
-    return recursions_[id].loop ? enter_loop(id, arguments) : call(id, arguments);
+    return signature_of(id).is_loop ? enter_loop(id, arguments) : call(id, arguments);
   };
+  if (shared.overflow == Overflow::excluded)
+    hooks_.may_wrap = [this](syntax::ExprId at, const Expr& overflows) {
+      path_.at = at;
+      path_.fail_if(overflows, kOverflow);
+      return false;
+    };
   hooks_.has_roots = false;
   hooks_.effects = this;
   for (const Subject::Own& own : subject_.own) own_.push_back(own.at_entry);
 }
 
 void Activation::run_entry() {
-  whole_.emplace(
-      m_,
-      [this]() -> const Holes& {
-        return shared_.system.holes ? *shared_.system.holes : shared_.system.holes.emplace(m_);
-      },
-      path_, forest_);
+  whole_.emplace(m_, shared_.system.holes, path_, forest_);
   evaluated(logic_, hooks_, subject_.method, subject_.arguments);
   path_.at.reset();
   if (subject_.keeps) require_invariant("the invariant may not hold afterwards");

@@ -18,6 +18,7 @@ class Activation final : public Effects {
     const Measures& measures;
     Outline& outline;
     System& system;
+    Overflow overflow;
     std::vector<RecursionId> called{};  // the recursions whose bodies need clauses
   };
 

@@ -11,7 +11,9 @@
 namespace heapsum::unfold::trees {
 
 bool Activation::is_assigned(RecursionId id, std::size_t parameter) const {
-  return recursions_[id].loop->assigned.contains(recursions_[id].parameters[parameter].slot);
+  const Recursion& r = recursions_[id];
+  return r.loop ? r.loop->assigned.contains(r.parameters[parameter].slot)
+                : parameter > 0 || subject_.is_node(r.parameters[0].type);
 }
 
 /// Returns the variables that the loop does not assign. For a search, it adds the first values of its trees.
@@ -121,6 +123,7 @@ Exprs Activation::values_at_head(RecursionId id, Exprs arguments) {
     const syntax::Type type = recursions_[id].parameters[i].type;
     const bool is_entered =
         is_assigned(id, i) && (s.cursor ? i == s.cursor : s.roles[i] >= Role::node);
+    if (s.roles[i] == Role::holder && !recursions_[id].loop) require_holder(arguments[i], type);
     if (s.roles[i] != Role::holder)
       arguments[i] = is_entered ? entered(arguments[i]) : stored(arguments[i], type);
   }
@@ -156,6 +159,7 @@ Exprs Activation::enter_loop(RecursionId id, const Exprs& arguments) {
   iterations_.push_back(std::move(iteration));
   Exprs results = evaluated(logic_, hooks_, id, values);
   iterations_.pop_back();
+  if (!recursions_[id].loop) results[0] = forest_.unknown(recursions_[id].results[0]);
   return results;
 }
 

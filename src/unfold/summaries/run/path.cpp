@@ -16,7 +16,6 @@ void Path::explore(Subject& subject, std::vector<Clause>& clauses,
   do {
     if (clauses.size() > kMostClauses || subject.facts.is_stopped())
       throw Unproved{Unproved::Kind::limit, "the method has too many paths"};
-    const Scope scope(subject.facts);
     Path path(all);
     try {
       code(path);
@@ -64,7 +63,7 @@ void Path::note(const Expr& formula, bool value) {
 }
 
 bool Path::may_hold(const Expr& condition) {
-  for (; told_ < facts_.size(); ++told_) all_.subject.facts.add(facts_[told_]);
+  all_.told.become(facts_);
   return all_.subject.check({condition}) != Answer::unsat;
 }
 

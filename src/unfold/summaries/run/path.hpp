@@ -5,6 +5,7 @@
 // that failure.
 #pragma once
 
+#include "summaries/prefix.hpp"
 #include "summaries/run/clauses.hpp"
 
 namespace heapsum::unfold::trees {
@@ -49,6 +50,7 @@ class Path {
   struct Exploration {
     Subject& subject;
     std::vector<Clause>& clauses;
+    Prefix told{subject.facts};
     std::vector<Decision> decisions{};
     std::map<unsigned, Exprs> constants{};  // by sort
   };
@@ -62,7 +64,7 @@ class Path {
 
   Exploration& all_;
   Logic& logic_;
-  std::size_t repeated_, decided_ = 0, told_ = 0;
+  std::size_t repeated_, decided_ = 0;
   std::map<unsigned, std::size_t> used_;
   ExprMap<bool> values_;
   ExprMap<Expr> known_;  // a cache

@@ -2,7 +2,10 @@
 // The signatures of the recursions and loops, and the places of their predicates.
 #include <algorithm>
 
+#include <heapsum/syntax/reach.hpp>
+
 #include "summaries/run/activation.hpp"
+#include "summaries/run/tail_calls.hpp"
 
 namespace heapsum::unfold::trees {
 
@@ -28,6 +31,8 @@ Signature& Activation::signature_of(RecursionId id) {
                    std::ranges::any_of(m_.keys, is_written, &Key::field);
   s.reads_parent =
       m_.parent && s.code.reads.contains(subject_.plain_name(*m_.keys[*m_.parent].field));
+  s.is_loop = r.loop || ((s.reads_parent || is_written(subject_.root)) &&
+                         has_only_tail_calls(program, r.method, s.code));
   for (const syntax::ExprId e : s.code.parts) {
     const auto* made = std::get_if<syntax::New>(&program[e].node);
     s.changes_tree |= made != nullptr && made->of == subject_.node;
@@ -46,14 +51,26 @@ void Activation::raise(const Expr& node, Role role) {
   throw Restart{};
 }
 
-/// The cursor is the first variable whose links the loop follows. It is known once a run as a search has raised the roles.
+/// The cursor is the variable whose links a run has followed, or else the first through which the
+/// loop reads.
 void Activation::give_cursor(RecursionId loop) {
   Signature& s = signature_of(loop);
   if (!whole_ || s.cursor) return;
   const Recursion& r = recursions_[loop];
+  std::set<syntax::LocalSlot> holders;
+  for (const syntax::ExprId e :
+       syntax::subexpressions(subject_.program, subject_.program[r.method].body))
+    if (const auto* read = std::get_if<syntax::ReadField>(&subject_.program[e].node);
+        read != nullptr && s.code.parts.contains(e))
+      if (const auto* variable =
+              std::get_if<syntax::Variable>(&subject_.program[read->object].node))
+        holders.insert(variable->slot);
+  const auto merit = [&](std::size_t i) {
+    return std::pair(s.roles[i], holders.contains(r.parameters[i].slot));
+  };
   for (std::size_t i = 0; i < r.parameters.size(); ++i)
     if (subject_.is_node(r.parameters[i].type) && is_assigned(loop, i) &&
-        (!s.cursor || s.roles[i] > s.roles[*s.cursor]))
+        (!s.cursor || merit(i) > merit(*s.cursor)))
       s.cursor = i;
   if (s.cursor) throw Restart{};
 }

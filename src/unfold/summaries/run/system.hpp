@@ -20,6 +20,7 @@ struct Signature {
   std::vector<Role> roles{};
   std::vector<std::size_t> own{};  // the fields of the holder that it uses
   bool changes_tree = false, reads_parent = false, may_throw = false;
+  bool is_loop = false;                 // also a method that follows parents by tail calls
   std::optional<std::size_t> cursor{};  // of a loop that takes the whole tree
 };
 
@@ -34,6 +35,10 @@ struct System {
   std::optional<Holes> holes{};
 };
 
-System clauses_of_method(const Measures& m, Outline& outline);
+/// Exact arithmetic is much easier for the solver. An overflow is then an obligation.
+enum class Overflow : std::uint8_t { excluded, wraps };
+inline constexpr const char* kOverflow = "a number may overflow";
+
+System clauses_of_method(const Measures& m, Outline& outline, Overflow overflow);
 
 }  // namespace heapsum::unfold::trees
