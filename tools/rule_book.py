@@ -73,8 +73,10 @@ for _, rule, _, _ in table:
 for rule, (file, source, lines) in sorted(joins.items()):
     book += [f"## {rule}", "", f"{source.strip('[]')} · [`{file}`](../{file}) · "
              "[laws](../proofs-tests/laws/join_test.cpp)", "", "```text", *(line[1:] for line in lines), "```", ""]
-CASES = "proofs-tests/cli/unfolding/unfold_rules_test.cpp"
+CASES_BY_PREFIX = {"unfold": "proofs-tests/cli/unfolding/unfold_rules_test.cpp",
+                   "trees": "proofs-tests/cli/any_size/tree_rules_test.cpp"}
 for rule, (file, source, lines) in sorted(unfoldings.items()):
+    CASES = CASES_BY_PREFIX[rule.split("/")[0]]
     if f"TEST({rule.title().replace('/', '')}," not in (root / CASES).read_text():
         complaints.append(f"{file}: error: {rule} has no cases in {CASES}")
     book += [f"## {rule}", "", f"{source} · [`{file}`](../{file}) · [cases](../{CASES})", "",

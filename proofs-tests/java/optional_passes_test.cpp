@@ -91,6 +91,10 @@ class A {
 public class A { //@ requires n >= 0;
 //@ ensures \result == n;
 public static int f(int n) { int i = 0; while (i < n) i++; return i; } })"},
+    {"check:trees", "--assume-method valid --keeps --k 2 --unwind 2", 0, "\nsafe\n", R"(
+public class A { private static final class Node { Node next; } private Node first;
+ boolean valid() { for (Node at = first; at != null;) at = at.next; return true; }
+ public void add() { Node n = new Node(); n.next = first; first = n; } })"},
     {"check:full-prover", "--max-work 1000000", 0, "\nsafe\n", R"(
 import java.util.*;
 public class A { public static int f(List<String> all) { int n = 0; if (all != null) for (String s : all) if (s != null && !s.isEmpty() && s.charAt(0) == 'a') n++; return n; } })"},

@@ -146,14 +146,13 @@ TEST(UnfoldedCheck, AVerdictFromARangeHoldsOnlyWithinTheLevels) {
   EXPECT_EQ(at("3"), 10);
 }
 
-TEST(Keeps, TheVerdictSaysWhichInputsItCovers) {
-  const ToolRun run =
-      on_insert("check", {"--keeps", "--k", "20", "--unwind", "3", "--accept", "k,unwind"});
+TEST(Keeps, WithoutAProofTheVerdictLeadsWithASmallInputThatIsNotCovered) {
+  const ToolRun run = on_insert("check", {"--keeps", "--k", "20", "--unwind", "3", "--accept",
+                                          "k,unwind", "--induction", "off"});
   EXPECT_EQ(run.exit_code, 0) << run.out;
-  EXPECT_TRUE(
-      says(run, "covered: every valid input of up to 20 levels on which insert needs at most 3"))
-      << run.out;
-  EXPECT_FALSE(says(run, "any size"));
+  EXPECT_TRUE(says(run, "complete paths\n  - not covered: a valid input of ")) << run.out;
+  EXPECT_TRUE(says(run, "covered: the valid inputs on which insert needs at most 3")) << run.out;
+  EXPECT_FALSE(says(run, "every valid input"));
 }
 
 TEST(Keeps, WorksWithEveryStrategy) {

@@ -14,7 +14,7 @@ namespace heapsum::unfold {
 namespace trees {
 namespace {
 
-/// Rule trees/confirm: each clause holds under the lemmas. The verdict rests on this, and not on the learner.
+/// Each clause holds under the lemmas. The verdict rests on this, and not on the learner.
 bool is_solved(Subject& subject, const std::vector<Clause>& clauses, const Predicates& predicates,
                const Solution& solution) {
   const Logic& logic = subject.logic;

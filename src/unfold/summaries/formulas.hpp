@@ -27,7 +27,7 @@ Exprs clauses_of(Subject& subject, const Expr& formula);
 struct Guess {
   Expr general, of_node, of_children;
 };
-/// Returns the greatest set of guesses that is inductive under the facts of the solver [flanagan01].
+/// Returns the greatest set of guesses that is inductive under the facts of the solver [houdini].
 Exprs inductive(Subject& subject, std::vector<Guess> guesses);
 
 /// Drops each formula that follows from the others and the facts.

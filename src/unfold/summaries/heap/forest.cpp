@@ -106,6 +106,10 @@ bool Forest::is_owned(const Expr& node) {
   return cell != nullptr && cell->kind == Cell::Kind::owned;
 }
 
+// UNFOLD trees/own                                           ours
+//   from   (F  H + folded t)                  a link of t is read, or a field of t is written
+//   to     (F ∧ (t ≠ null ⇒ T ∧ M(t) = M(fields, children))  H + open t + folded children)
+//   also   a written node must be owned, and a fold must meet each node once
 Cell& Forest::unfolded(Cell& cell) {
   if (cell.children) return cell;
   Top level{*cell.measure};
@@ -141,7 +145,10 @@ Expr Forest::read(const Field& f, const Expr& node) {
   return unknown(f.type);
 }
 
-/// Rule trees/claim: a loose node is none of the owned ones if its rank is not among theirs.
+// UNFOLD trees/claim                                         ours
+//   from   (F  H + loose n)                   a field of n is written, and ranks are distinct
+//   to     (F  H + open n, with unknown links)
+//   also   the rank of n must lie outside of each owned node and folded subtree
 void Forest::claim(Cell& cell) {
   const std::string what =
       "a node that a search has found is written, and may still lie in the tree";

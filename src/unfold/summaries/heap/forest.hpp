@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Rule trees/own: the heap of one path, as open nodes and folded subtrees. Reading a link unfolds one level.
+// The heap of one path, as open nodes and folded subtrees. Reading a link unfolds one level.
 //
 // The owned cells that are not null are disjoint. Only they can be written, or be part of a tree. A read through any other
 // reference yields some value, so it needs no obligation.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Rule trees/context: a *context* is the tree above a cursor, with a hole in its place. It is known by what it expects there.
+// A *context* is the tree above a cursor, with a hole in its place. It is known by what it expects there.
 //
 // A context is either empty and `is_empty` holds of it, or it is a node with valid other children in a smaller context, and
 // `is_below` holds of the two. The constructor proves, by one level of induction, that a tree which fits its context gives a

@@ -68,7 +68,10 @@ void Whole::put_under(const Context& context, const Expr& node) {
   expected_at_root_ = context.expected;
 }
 
-/// The cases are those of the definition of a context.
+// UNFOLD trees/context                                       ours
+//   from   (F  H + context c above t)         the parent of t is read or written
+//   to     (F ∧ below(c, c′)  H + open parent + folded siblings + context c′), for each link
+//   also   at the end, what is open must be valid and must fit its context
 void Whole::open_parent() {
   const Holes& holes = *holes_;
   const Context inner = *context_;

@@ -213,7 +213,11 @@ void assume_valid_level(Measures& m) {
   for (const Measure& child : m.below) m.subject.facts.add(m.is_valid(child));
 }
 
-/// Rule trees/separate. The measures so far are those of the heap with each shared node copied.
+// UNFOLD trees/separate                                      ours
+//   from   T, of the heap in which each shared node is copied
+//   to     T, of a tree
+//   also   there is one link, or T makes all ranks differ, or T makes siblings differ and lead
+//          back to their parent; the bound on nodes is not used
 void prove_separation(Measures& m) {
   Logic& logic = m.logic;
   const Scope scope(m.subject.facts);
@@ -301,6 +305,11 @@ void seek_keys(Measures& m, const Dimensions& dimensions) {
 
 }  // namespace
 
+// UNFOLD trees/measure                                       ours
+//   from   the invariant, whose passes p descend along the links of one class of nodes
+//   to     measures M, tests T of a node over its children, and tests R of the whole tree
+//   also   one level of induction proves: p(t, a…) is good ⇔ M(t) passes p and meets its guard
+//          some pass that the invariant needs visits each link, so the tree is finite
 Measured measured(Subject& subject, const Dimensions& dimensions) {
   Measured result{Measures(subject)};
   Measures& m = result.measures;

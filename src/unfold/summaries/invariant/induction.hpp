@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Rule trees/measure: replaces the invariant by measures, and proves that nothing is lost.
+// Replaces the invariant by measures, and proves that nothing is lost.
 //
 //   the invariant returns true on a heap
 //     exactly if the links below the root form a finite tree, each node of it passes `tests`, and the tree passes `root_tests`

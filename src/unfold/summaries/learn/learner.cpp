@@ -301,6 +301,10 @@ Exprs instances(const Exprs& formulas, const Predicate& predicate, const Use& us
   return operands;
 }
 
+// UNFOLD trees/learn                                         ours
+//   from   clauses with unknown predicates
+//   to     for each predicate, disjunctions of up to three atoms
+//   also   they count only after a separate function has checked each clause under them
 Result<Solution, Clause::Obligation> learned(Subject& subject, const std::vector<Clause>& clauses,
                                              const Predicates& predicates,
                                              const std::vector<Atoms>& atoms, std::size_t width) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Rule trees/learn: solves the clauses with lemmas of a few atoms. This is Houdini [flanagan01], with its guesses made on demand.
+// Solves the clauses with lemmas of a few atoms. This is Houdini [houdini], with its guesses made on demand.
 //
 // Where the solver finds a path that fails or that breaks a lemma, the learner looks for a short lemma that excludes a point on
 // which the path relies, and that holds at all points reached so far. If there is none, the end of the path counts as reached, and

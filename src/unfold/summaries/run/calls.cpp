@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Rule trees/call: a recursive method has one predicate on what it is given, and one on that and on what it gives back.
+// A recursive method has one predicate on what it is given, and one on that and on what it gives back.
 //
 // A method that changes no node only reads its trees, and a node that it returns is loose. Any other takes its trees over. It
 // gives back the tree that it returns or, if it returns no node, a tree at each root that it was given. Each call within a cycle
@@ -78,6 +78,10 @@ Places Activation::given_back(RecursionId id, const Exprs& arguments, const Expr
   return places;
 }
 
+// UNFOLD trees/call                                          ours
+//   from   (F  H)                             a recursive method m is called on the tops x…
+//   to     (F ∧ after m(x…, r)  H − x… + r)    if m changes no node, H stays and r is loose
+//   also   the clause F ⇒ before m(x…); within a cycle of calls, x… must have fewer nodes
 Exprs Activation::call(RecursionId id, const Exprs& arguments) {
   const Signature& s = signature_of(id);
   const Recursion& r = recursions_[id];

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Rule trees/loop: a loop has one predicate, which holds at the start of each iteration. The path shows it, forgets what an
+// A loop has one predicate, which holds at the start of each iteration. The path shows it, forgets what an
 // iteration may change, assumes it, and runs one iteration. That ends the path, or it leaves the loop.
 //
 // A loop that only searches leaves the heap as it is, and its variables are loose. Any other takes the whole tree, as a zipper at
@@ -130,6 +130,10 @@ Exprs Activation::values_at_head(RecursionId id, Exprs arguments) {
   return arguments;
 }
 
+// UNFOLD trees/loop                                          ours
+//   from   (F  H)                             a loop is entered with the values x…
+//   to     (F ∧ I(y…)  H′)                     one iteration on unknown y…; H′ is a zipper, or H
+//   also   the clause F ⇒ I(x…); a path that comes back must show I, and a lower rank
 Exprs Activation::enter_loop(RecursionId id, const Exprs& arguments) {
   const auto running = std::ranges::find(iterations_, id, &Iteration::id);
   if (running != iterations_.end()) repeat_loop(*running, values_at_head(id, arguments));
