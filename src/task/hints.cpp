@@ -35,8 +35,8 @@ struct RunCost {
 
 RunCost cost_of(const report::Tail& tail) {
   const report::Stats& stats = tail.stats;
-  constexpr double kStep = 0.04, kQuery = 0.25, kSplit = 0.45, kSearch = 10, kIntegers = 2000,
-                   kUndecided = kBriefEffort * kWorkOfEffort;
+  constexpr double kStep = 0.04, kQuery = 0.25, kSplit = 0.45, kCases = 0.25, kSearch = 10,
+                   kIntegers = 2000, kUndecided = kBriefEffort * kWorkOfEffort;
   const auto sum = [](const auto& counts, std::initializer_list<const char*> names) {
     double all = 0;
     for (const char* name : names) all += static_cast<double>(report::count_of(counts, name));
@@ -48,7 +48,8 @@ RunCost cost_of(const report::Tail& tail) {
   return {
       .steps = kStep * static_cast<double>(stats.steps),
       .queries = kQuery * sum(stats.queries, {"total"}),
-      .aliases = kSplit * sum(stats.splits, {"alias", "depth"}),
+      .aliases =
+          kSplit * sum(stats.splits, {"alias", "depth"}) + kCases * sum(stats.queries, {"cases"}),
       .other_splits = kSplit * sum(stats.splits, {"read over write", "select", "atom", "implied"}),
       .numbers = kSearch * sum(stats.queries, {"sat", "orders", "parts"}) +
                  kIntegers * sum(stats.parts, {"integers"}) +

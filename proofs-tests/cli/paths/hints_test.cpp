@@ -39,6 +39,7 @@ TEST(Hints, LazierSharpEndsARecursionOverSubclasses) {
   const ToolRun slow = limited(kExpressions, "", kWork);
   EXPECT_TRUE(says(slow, "INCOMPLETE"));
   ASSERT_EQ(hinted(slow), "--mode lazier# ");
+  EXPECT_TRUE(says(slow, "it may cover fewer flows"));
   EXPECT_FALSE(says(limited(kExpressions, hinted(slow), kWork), "INCOMPLETE"));
 }
 

@@ -126,7 +126,7 @@ TEST(RecursionsOverSubclasses, HaveTheSameTracesWithoutSurveysAndStretches) {
 TEST(RecursionsOverSubclasses, AskAboutOneQueryForEachCall) {
   const syntax::Program program =
       loaded(read_file((root() / "proofs-tests/bench/expressions.javalite").string()).value());
-  const Explored e = explored(program, kDeferred, {.k = 2, .unwind = 4, .scope = {}});
+  const Explored e = explored(program, kDeferred, {.k = 2, .unwind = 8, .scope = {}});
   const auto calls = e.fired[static_cast<std::size_t>(semantics::RuleId::ceks_dispatch)];
   EXPECT_GT(calls, 500U);
   EXPECT_LT(e.solver->stats().queries, 2 * calls);

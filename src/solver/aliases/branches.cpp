@@ -139,9 +139,12 @@ bool Branches::take(const Split& split, Branch branch, Why level) {
   switch (split.kind) {
     case read_over_write: return meet(split, branch, level);
     case select: return c_.choose(split.term, branch, level);
-    case alias:
-      if (Why why = level; is_too_deep_if_fresh(ws_, c_, branch, why)) return ws_.fail(why);
+    case alias: {
+      const FreshBases bases = fresh_bases(ws_, c_, branch);
+      alias_splits_ += bases.splits;
+      if (bases.is_too_deep) return ws_.fail(level | bases.why);
       [[fallthrough]];
+    }
     case depth: return c_.assume({Fact::Form::is, split.term, branch}, level);
     case atom:
     case implied: return c_.assume(branch == 1 ? split.fact : ws_.view.negation(split.fact), level);

@@ -15,9 +15,10 @@ using Branch = std::uint32_t;
 
 class Branches {
  public:
-  /// The branch that `like` has taken comes first, if it is not null.
-  Branches(Workspace& ws, Closure& c, const Overflow& overflow, const Closure* like = nullptr)
-      : ws_(ws), c_(c), overflow_(overflow), like_(like) {}
+  /// The branch that `like` has taken comes first, if it is not null. The splits that a lemma settles in place are counted.
+  Branches(Workspace& ws, Closure& c, const Overflow& overflow, std::uint64_t& alias_splits,
+           const Closure* like)
+      : ws_(ws), c_(c), overflow_(overflow), alias_splits_(alias_splits), like_(like) {}
 
   /// Appends the branches, the most promising one last. Returns why there are no others.
   Why list(const Split& split, std::vector<Branch>& branches) const;
@@ -37,6 +38,7 @@ class Branches {
   Workspace& ws_;
   Closure& c_;
   const Overflow& overflow_;
+  std::uint64_t& alias_splits_;
   const Closure* like_;
 };
 

@@ -61,22 +61,24 @@ bool excludes_base(Workspace& ws, const Closure& c, TermId read, TermId y, Why& 
 
 }  // namespace
 
-bool is_too_deep_if_fresh(Workspace& ws, const Closure& c, TermId t, Why& why) {
-  if (c[t].depth <= ws.view.signature.k) return false;  // a stale depth only loses this shortcut
+FreshBases fresh_bases(Workspace& ws, const Closure& c, TermId t) {
+  FreshBases found;
+  if (c[t].depth <= ws.view.signature.k) return found;  // a stale depth only loses this shortcut
   for (std::uint32_t depth = 0; c[t].position == Closure::kInitial;) {
     const Term& term = ws.view.terms[t];
-    why |= ws.why[t].position;
+    found.why |= ws.why[t].position;
     depth += term.place.access->step;
-    if (depth > ws.view.signature.k) return true;
-    if (term.form != Term::Form::read) return false;
-    const TermId x = c.find(term.place.base, why);
-    why |= ws.why[x].fresh | ws.why[x].kinds;
+    found.is_too_deep = depth > ws.view.signature.k;
+    if (found.is_too_deep || term.form != Term::Form::read) break;
+    const TermId x = c.find(term.place.base, found.why);
+    found.why |= ws.why[x].fresh | ws.why[x].kinds;
+    found.splits += c.is_fresh(x) ? 0U : 1U;
     ws.work += x / 4;
     for (TermId y = c.is_fresh(x) ? x : 0; y < x; ++y)
-      if (!excludes_base(ws, c, t, y, why)) return false;
+      if (!excludes_base(ws, c, t, y, found.why)) return found;
     t = x;
   }
-  return false;
+  return found;
 }
 
 bool has_too_long_chain(Workspace& ws, const Closure& c, TermId t) {

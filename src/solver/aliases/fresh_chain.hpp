@@ -17,7 +17,13 @@ namespace heapsum::solver::aliases {
 
 /// True if these lemmas make a term before the read `t` fresh and deeper than k. Then the closure has no input.
 bool has_too_long_chain(Workspace& ws, const Closure& c, TermId t);
-/// True if the last lemma makes the representative t deeper than k wherever it is fresh. It then has added its reasons to `why`.
-bool is_too_deep_if_fresh(Workspace& ws, const Closure& c, TermId t, Why& why);
+
+/// What the last lemma says of a representative wherever it is fresh.
+struct FreshBases {
+  bool is_too_deep = false;
+  std::uint32_t splits = 0;  // bases whose aliases it has tried, as a split does
+  Why why = 0;               // it is too deep
+};
+FreshBases fresh_bases(Workspace& ws, const Closure& c, TermId t);
 
 }  // namespace heapsum::solver::aliases

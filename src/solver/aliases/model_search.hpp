@@ -52,7 +52,9 @@ class ModelSearch {
   /// True after the deadline, an interrupt or the limit on memory. It looks at those only now and then.
   bool is_stopped();
   [[nodiscard]] NumberCheck& numbers() const { return *numbers_; }
-  Branches branches(Closure& c, const Closure* like = nullptr) { return {ws_, c, overflow_, like}; }
+  Branches branches(Closure& c, const Closure* like = nullptr) {
+    return {ws_, c, overflow_, splits[static_cast<std::size_t>(Split::Kind::alias)], like};
+  }
   bool may_exceed_k(const Closure& c, TermId t) {
     return overflow_.may_exceed_k(c, t, ws_.view.signature.k);
   }
