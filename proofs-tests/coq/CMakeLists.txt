@@ -8,3 +8,12 @@ add_custom_command(OUTPUT ${PROJECT_BINARY_DIR}/coq/model
   DEPENDS ${coq_model_sources} ${coq_tools}/prove.py
   COMMENT "Extracting the Coq rules")
 add_custom_target(coq_model DEPENDS ${PROJECT_BINARY_DIR}/coq/model)
+
+# The program of `./dev tie FILE` links the release build of the engine. The target coq_model puts it beside the model.
+if(HEAPSUM_FULL)
+  add_executable(coq_tie EXCLUDE_FROM_ALL tie.cpp $<TARGET_OBJECTS:test_support>)
+  set_target_properties(coq_tie PROPERTIES OUTPUT_NAME tie RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/coq)
+  target_compile_options(coq_tie PRIVATE -O0)
+  target_link_libraries(coq_tie PRIVATE heapsum_cli heapsum_api heapsum_counting test_headers CLI11::CLI11)
+  add_dependencies(coq_model coq_tie)
+endif()

@@ -233,42 +233,60 @@ inline std::string only_in(const char* side, const Lines& these, const Lines& ot
   return extra.empty() ? "" : fmt::format("only in {}: {}\n", side, extra[0]);
 }
 
-/// Returns the first difference. The tally gets the paths, and the rules that the engine has used.
-inline std::optional<std::string> difference(const syntax::Program& program,
-                                             const semantics::Bounds& bounds, const Plan& plan,
-                                             Tally& tally) {
-  const auto skipped = [&] {
-    ++tally[kSkipped];
-    return std::nullopt;
-  };
+struct Tie {
+  /// too_large: a side has reached a limit of the plan. long_array: the engine allocates an array that the model cuts.
+  enum class Ending : std::uint8_t { agrees, differs, too_large, long_array, no_model };
+  Ending ending = Ending::agrees;
+  std::string difference{};                // the first one
+  std::map<std::string, Explored> runs{};  // by policy
+  std::size_t heaps = 0;
+};
+
+inline constexpr const char* kNoModel =
+    "the model failed; it needs z3, and HEAPSUM_COQ_MODEL must name the program that the target "
+    "coq_model builds";
+
+inline Tie tied(const syntax::Program& program, const semantics::Bounds& bounds, const Plan& plan) {
+  using enum Tie::Ending;
   std::map<std::string, Explored> runs;
   for (const std::string policy : {"lazy", "listed", "deferred"}) {
     const Explored& e = runs[policy] = explored(program, explorer(policy), bounds, plan.effort);
     const auto is_too_long = [&](const Config& c) { return has_long_array(program, bounds, c); };
-    if (std::ranges::any_of(e.ended, is_too_long)) return skipped();
+    if (std::ranges::any_of(e.ended, is_too_long)) return {long_array};
     if (e.result.stop == explore::Stop::finished) continue;
-    if (policy == "deferred") return "only deferred sets exceed the limits";
-    return skipped();
+    if (policy == "deferred") return {differs, "only deferred sets exceed the limits"};
+    return {too_large};
   }
   const std::vector<InputHeap> heaps = sample(program, bounds, plan, runs);
   std::optional<Lines> model = model_lines(case_text(program, bounds, heaps, plan.model_work));
-  if (!model)
-    return "the model failed; it needs z3, and HEAPSUM_COQ_MODEL must name the program that the "
-           "target coq_model builds";
-  if (model->contains("too large")) return skipped();
+  if (!model) return {no_model, kNoModel};
+  if (model->contains("too large")) return {too_large};
   auto [engine, too_long] = concrete_runs(program, bounds, runs.at("lazy"), heaps);
   for (const std::size_t i : too_long)
     std::erase_if(*model, [prefix = fmt::format("heap {} concrete ", i)](const std::string& line) {
       return line.starts_with(prefix) && line.find("r0/cut") != std::string::npos;
     });
+  for (const auto& [policy, e] : runs) engine.merge(policy_lines(program, policy, e, heaps));
+  if (engine != *model)
+    return {differs, only_in("the engine", engine, *model) + only_in("Coq", *model, engine)};
+  return {agrees, {}, std::move(runs), heaps.size()};
+}
+
+/// Returns the first difference. The tally gets the paths, and the rules that the engine has used.
+inline std::optional<std::string> difference(const syntax::Program& program,
+                                             const semantics::Bounds& bounds, const Plan& plan,
+                                             Tally& tally) {
+  const auto [ending, first, runs, heaps] = tied(program, bounds, plan);
+  if (!first.empty()) return first;
+  if (ending != Tie::Ending::agrees) {
+    ++tally[kSkipped];
+    return std::nullopt;
+  }
   for (const auto& [policy, e] : runs) {
-    engine.merge(policy_lines(program, policy, e, heaps));
     tally[policy + " paths"] += e.ended.size();
     tally["complete " + policy + " paths"] += e.result.complete();
   }
-  if (engine != *model)
-    return only_in("the engine", engine, *model) + only_in("Coq", *model, engine);
-  tally["heaps"] += heaps.size();
+  tally["heaps"] += heaps;
   for (std::size_t i = 0; i < semantics::kRules.size(); ++i)
     if (runs.at("lazy").fired[i] > 0 &&
         (std::ranges::count(kCountedRules, semantics::kRules[i].id) > 0 ||

@@ -17,6 +17,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <variant>
@@ -32,16 +33,19 @@
 
 namespace heapsum::testing::coq_tie_test {
 
+/// `what` names the form that the model lacks.
 struct NotInProvedLanguage : std::invalid_argument {
-  NotInProvedLanguage() : std::invalid_argument("the program is not in the proved language") {}
+  using std::invalid_argument::invalid_argument;
+  std::optional<Span> where{};  // of the innermost expression, if it is in one
 };
 
-inline void require(bool is_proved) {
-  if (!is_proved) throw NotInProvedLanguage();
+inline void require(bool is_proved, const char* what) {
+  if (!is_proved) throw NotInProvedLanguage(what);
 }
 
 inline void require_type(syntax::Type type) {
-  require(!type.is_number() || type.kind == syntax::Type::Kind::integer);
+  require(!type.is_number() || type.kind == syntax::Type::Kind::integer,
+          "a number that is not an int");
 }
 
 inline std::string list_text(const std::vector<std::string>& all) {
@@ -86,8 +90,13 @@ class BodyText {
   }
 
   std::string text(syntax::ExprId at) {
-    require_type((*program_)[at].type);
-    return std::visit([this](const auto& node) { return this->of(node); }, (*program_)[at].node);
+    try {
+      require_type((*program_)[at].type);
+      return std::visit([this](const auto& node) { return this->of(node); }, (*program_)[at].node);
+    } catch (NotInProvedLanguage& form) {
+      if (!form.where) form.where = (*program_)[at].where;
+      throw;
+    }
   }
 
  private:
@@ -171,7 +180,7 @@ class BodyText {
     return fmt::format("while {} {}", text(e.condition), text(e.body));
   }
   std::string of(const syntax::Assert& e) {
-    require(e.duty == syntax::Duty::assertion);
+    require(e.duty == syntax::Duty::assertion, "a contract");
     return fmt::format("assert {}", text(e.condition));
   }
   std::string of(const syntax::Assume& e) { return fmt::format("assume {}", text(e.condition)); }
@@ -208,7 +217,7 @@ class BodyText {
   }
   template <typename Extension>
   static std::string of(const Extension&) {
-    throw NotInProvedLanguage();
+    throw NotInProvedLanguage("this expression");
   }
 
   const syntax::Program* program_;
@@ -218,19 +227,26 @@ class BodyText {
 
 /// The model has no Object, strings, contracts or attributes, and no array type with a subtype.
 inline void require_declarations(const syntax::Program& program) {
-  require(!program.string && !program.object && !program.stack && program.regions.empty() &&
-          program.independent_iterations == 0 && program.lengths.empty());
+  require(!program.string, "a string");
+  require(!program.object, "the class Object");
+  require(!program.stack && program.regions.empty() && program.independent_iterations == 0 &&
+              program.lengths.empty(),
+          "an attribute");
   for (const syntax::Class& c : program.classes) {
+    require(c.invariants.empty(), "a class invariant");
     // A built-in class is at most never an Object.
-    require(c.invariants.empty() && (c.never_as.empty() || c.built_in) && !c.is_stream);
-    require(c.kind != syntax::Class::Kind::array || c.concrete.size() == 1);
+    require((c.never_as.empty() || c.built_in) && !c.is_stream, "an attribute of a class");
+    require(c.kind != syntax::Class::Kind::array || c.concrete.size() == 1,
+            "an array type with a subtype");
     for (const syntax::Field& f : c.fields) {
       require_type(f.type.resolved);
-      require(!f.is_part && !f.is_sole && !f.is_ghost);
+      require(!f.is_part && !f.is_sole && !f.is_ghost, "an attribute of a field");
     }
   }
-  for (const syntax::Method& m : program.methods)
-    require(m.contract.empty() && !m.is_intrinsic && m.role == syntax::Method::Role::ordinary);
+  for (const syntax::Method& m : program.methods) {
+    require(m.contract.empty() && m.role == syntax::Method::Role::ordinary, "a contract");
+    require(!m.is_intrinsic, "an intrinsic method");
+  }
 }
 
 inline std::string error_text(const syntax::Program& program, semantics::OutcomeKind kind) {
