@@ -188,41 +188,12 @@ class Search {
   /// After a query that was too much work, further ones mostly are too. Small values are then only tried. Trying them
   /// first also leaves less to bisect.
   void minimise() {
-    if (by_orders_ && lower_by_orders()) return;
     try_small_values();
     if (rank() == 0 || is_open_) return;
     // The SAT core mostly leaves a value as low as the orders allow, and then one query shows that.
     if (by_orders_ && rank() > 1 && rank() < kFirstNegative && !fits(0, rank() - 1)) return;
     bisect();
     if (is_open_) try_small_values();
-  }
-
-  /// Along a sorted list, an order on the unknown before gives the least value, and no query is needed. Returns true if so.
-  bool lower_by_orders() {
-    if (!question_.unknowns[at_].is_number()) return false;
-    for (std::int64_t least = 0; least < values_[at_] && !goes_with_the_rest(least);) {
-      const std::optional<std::int64_t> bound = lower_bound_by(refusing_);
-      if (!bound || *bound <= least) return false;
-      least = *bound;
-    }
-    return values_[at_] >= 0;
-  }
-
-  /// Returns the least value that a comparison with a literal or with a decided unknown leaves this unknown.
-  [[nodiscard]] std::optional<std::int64_t> lower_bound_by(guard::Formula f) const {
-    const guard::FormulaNode n = terms_->node(f);
-    if (n.kind != guard::FormulaKind::less) return std::nullopt;
-    const auto position = [&](guard::NumberTerm t) {
-      const auto u = t.is_literal() ? std::nullopt : unknown_at(*terms_, {true, t.node()});
-      const auto& all = question_.unknowns;
-      return u ? static_cast<std::size_t>(std::ranges::find(all, *u) - all.begin()) : all.size();
-    };
-    const guard::NumberTerm below = f.negated() ? n.right : n.left,
-                            above = f.negated() ? n.left : n.right;
-    if (position(above) != at_ || (!below.is_literal() && position(below) >= at_))
-      return std::nullopt;
-    // The values at hand satisfy the comparison, so this does not overflow.
-    return (below.is_literal() ? below.value() : values_[position(below)]) + (f.negated() ? 0 : 1);
   }
 
   void try_small_values() {
