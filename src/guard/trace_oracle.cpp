@@ -9,6 +9,7 @@ const TraceView::Read* TraceOracle::last_read(Trace& trace, TermId t, FieldId fi
   return view().last_read(field, t, [&](TermId base) { return representative(trace, base) == t; });
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): an override takes the notes of the trace
 std::vector<TraceOracle::Side> TraceOracle::classify(Trace trace, const Path& path,
                                                      const Classification& by) {
   std::vector<Side> sides;
