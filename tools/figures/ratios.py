@@ -97,6 +97,18 @@ class Program:
         """Compares the summary with one lazy policy only."""
         return Ratio(flags, self.run(flags, "summary", self.bench.timeout), self.run(flags, policy, self.bench.timeout))
 
+    def ratio_on_same_flows(self, flags: str) -> Ratio:
+        """Compares with the fastest lazy policy that has as many flows as the summary. Lazy always has."""
+        probe = self.probe(flags, "lazy")
+        if probe.summary.stopped:
+            return probe
+        others = [self.run(flags, policy, probe.lazy.seconds) for policy in LAZY_POLICIES if policy != "lazy"]
+        for other in sorted(others, key=lambda run: run.seconds):
+            is_faster = not other.stopped and other.seconds < probe.lazy.seconds
+            if is_faster and self.flows(flags, other.policy) == probe.summary.paths:
+                return replace(probe, lazy=other)
+        return probe
+
     def with_best_policy(self, probe: Ratio) -> Ratio:
         """Gives each other lazy policy the time of the best so far."""
         best = probe.lazy

@@ -15,6 +15,7 @@ from ratios import Program, Ratio
 
 OBJECT = "Ljava/lang/Object;"
 MODES = ["summary", "lazier#", "lazier", "lazy"]
+OUTPUTS = ["--format text", "--format json --brief", "--witness", "--format json", "--format dot", "--format smt2"]
 OVERLOADED = {"LinkedList.add": f"({OBJECT})Z", "LinkedList.remove": f"({OBJECT})Z", "TreeSet.add": f"({OBJECT})Z",
               "TreeMap.put": f"({OBJECT * 2}){OBJECT}", "HashMap.put": f"({OBJECT * 2}){OBJECT}",
               "TreeMap.remove": f"({OBJECT}){OBJECT}", "HashMap.remove": f"({OBJECT}){OBJECT}"}
@@ -43,6 +44,22 @@ def textbook(bench: Bench, cells: list[str]) -> Ratio:
     name, _, flags = code_in(cells[0])[0].partition(" ")
     program = Program(bench, f"proofs-tests/bench/{name}.javalite")
     return program.ratio_at(flags) if flags else program.ratio()
+
+
+def subclasses(bench: Bench, cells: list[str]) -> Ratio:
+    return Program(bench, f"proofs-tests/bench/{code_in(cells[0])[0]}").ratio_on_same_flows(code_in(cells[1])[0])
+
+
+def outputs(bench: Bench, cells: list[str]) -> list[str]:
+    file, *bounds = shlex.split(code_in(cells[0])[0])
+    words = ["run", f"proofs-tests/bench/{file}.javalite", *bounds, "-j", "1"]
+    quiet = bench.heapsum(*words, "-q").seconds
+    report = bench.scratch / "report"
+    figures = [f"{quiet:.3f}"]
+    for options in OUTPUTS:
+        seconds = bench.heapsum(*words, *options.split(), "-o", str(report)).seconds
+        figures.append(f"{seconds / quiet:.1f} ({report.stat().st_size / seconds / 1e6:.0f})")
+    return figures
 
 
 def any_depth(bench: Bench, cells: list[str]) -> Ratio:
@@ -136,7 +153,7 @@ def cache(bench: Bench, cells: list[str]) -> list[str]:
 
 
 TABLES: dict[str, Callable[[Bench, list[str]], list[str]]] = {"aliasing": policies} | {
-    table.__name__: table for table in [policies, workers, merging, jdk, lawful, concrete, commands, cache]}
-# These are not in TABLES: their bounds depend on the binary, and their rows have totals.
+    table.__name__: table for table in [policies, workers, merging, jdk, lawful, concrete, commands, cache, outputs]}
+# These are not in TABLES: most of their bounds depend on the binary, and their rows have totals.
 RATIO_TABLES: dict[str, Callable[[Bench, list[str]], Ratio]] = {
-    "textbook": textbook, "applications": textbook, "any-depth": any_depth}
+    "textbook": textbook, "applications": textbook, "any-depth": any_depth, "subclasses": subclasses}
