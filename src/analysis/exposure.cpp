@@ -48,7 +48,7 @@ class Exposure {
 
   std::set<const classfile::Method*> methods() && {
     for (const Klass* k : code_.classes())
-      if (code_.is_nameable(*k)) add_members(*k);
+      if (to_ == ExposedTo::callers && code_.is_nameable(*k)) add_members(*k);
     for (const MethodPlace& m : code_.methods())
       for (const Point& at : points_of(m)) add_operands(at);
     while (take_objects() || take_admitted()) {
@@ -113,7 +113,7 @@ class Exposure {
   }
 
   void add_operands(const Point& at) {
-    if (at.op() == Opcode::athrow) {
+    if (to_ == ExposedTo::callers && at.op() == Opcode::athrow) {
       of_any_.add_operand(at, 0);
       outgoing_.add_thrown();
     }

@@ -12,6 +12,8 @@ namespace heapsum::assumptions {
 
 namespace {
 
+using Methods = std::set<const classfile::Method*>;
+
 /// Returns the objects that the method returns, and those in them whose type its result type names.
 std::set<SiteId> results_of(OwnCode& code, Escape& escape, const OwnMethod& m) {
   const std::string_view signature = m.place.method->signature.value_or(m.place.method->descriptor);
@@ -96,28 +98,47 @@ Sites sites_running(OwnCode& code, const Escape& escape, const OwnMethod& m) {
   return all;
 }
 
-/// No caller can get the object. The points-to graph decides that for any object, and a further analysis for a function.
-bool stays_inside(OwnCode& code, const Escape& escape, SiteId id) {
-  const bool is_unseen = escape.site(id).kind != Site::Kind::lambda && !escape.is_escaped(id) &&
-                         !escape.is_visible(id) && !escape.is_returned(id);
-  return is_unseen || is_confined(code, escape.site(id));
-}
+/// Decides whether callers can get an object on which a hidden method runs.
+class Receivers {
+ public:
+  Receivers(OwnCode& code, const Escape& escape, std::optional<Methods>& given_to_others)
+      : code_(code), escape_(escape), given_to_others_(given_to_others) {}
 
-/// Returns the methods of the objects that both the declared types and the points-to graph let reach a caller.
-std::vector<const OwnMethod*> exposed_entries(OwnCode& code, const Escape& escape) {
-  std::set<std::string> leaving;
-  for (SiteId id = 0; id < escape.size(); ++id)
-    if (const Site& site = escape.site(id); escape.is_own(id) && site.kind != Site::Kind::lambda)
-      for (const Klass* k : code.hierarchy().above_of(site.type))
-        if (code.is_own(k->name) && !code.is_nameable(*k) && !leaving.contains(k->name) &&
-            !stays_inside(code, escape, id))
-          leaving.insert(k->name);
+  /// The points-to graph decides that for any object, and a further analysis for a function.
+  bool stay_inside(const OwnMethod& m) {
+    return std::ranges::all_of(sites_running(code_, escape_, m), [&](SiteId id) {
+      return (is_unseen(id) && !is_given_to_others(m)) || is_confined(code_, escape_.site(id));
+    });
+  }
+
+ private:
+  [[nodiscard]] bool is_unseen(SiteId id) const {
+    return escape_.site(id).kind != Site::Kind::lambda && !escape_.is_escaped(id) &&
+           !escape_.is_visible(id) && !escape_.is_returned(id);
+  }
+
+  /// The graph has no overrides of a caller, and takes a logger to keep nothing.
+  bool is_given_to_others(const OwnMethod& m) {
+    if (!given_to_others_)
+      given_to_others_ = exposed_methods(code_.graph(), analysis::ExposedTo::others);
+    return given_to_others_->contains(m.place.method);
+  }
+
+  OwnCode& code_;
+  const Escape& escape_;
+  std::optional<Methods>& given_to_others_;
+};
+
+/// Returns the methods of the objects that both the declared types and the flow of values let reach a caller.
+std::vector<const OwnMethod*> exposed_entries(OwnCode& code, Receivers receivers) {
   std::vector<const OwnMethod*> all;
-  if (leaving.empty()) return all;
+  if (std::ranges::none_of(code.methods(), [&](const OwnMethod& m) {
+        return m.is_overriding && !code.is_nameable(*m.place.owner);
+      }))
+    return all;
   for (const classfile::Method* method :
        exposed_methods(code.graph(), analysis::ExposedTo::callers))
-    if (const OwnMethod* m = code.method(method);
-        m != nullptr && leaving.contains(m->place.owner->name))
+    if (const OwnMethod* m = code.method(method); m != nullptr && !receivers.stay_inside(*m))
       all.push_back(m);
   return all;
 }
@@ -195,7 +216,8 @@ std::vector<HiddenEntry> Facts::hidden_entries() {
   }
   for (const OwnMethod* m : inherited_entries(code)) add(m, false, false);
   // A failure of these is only a gap, so the check may take what their objects capture as any values.
-  for (const OwnMethod* m : exposed_entries(code, parts_->escape)) add(m, false, true);
+  for (const OwnMethod* m : exposed_entries(code, {code, parts_->escape, parts_->given_to_others}))
+    add(m, false, true);
   std::vector<HiddenEntry> all;
   all.reserve(found.size());
   for (auto& [id, entry] : found) all.push_back(std::move(entry));
@@ -205,9 +227,7 @@ std::vector<HiddenEntry> Facts::hidden_entries() {
 bool Facts::is_confined(const classfile::Method& method) {
   OwnCode& code = parts_->code;
   const OwnMethod* m = code.method(&method);
-  return m != nullptr &&
-         std::ranges::all_of(sites_running(code, parts_->escape, *m),
-                             [&](SiteId id) { return stays_inside(code, parts_->escape, id); });
+  return m != nullptr && Receivers(code, parts_->escape, parts_->given_to_others).stay_inside(*m);
 }
 
 std::vector<Exit> Facts::exits_of_wrapped(const classfile::Method& method) {

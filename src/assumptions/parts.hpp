@@ -39,6 +39,7 @@ struct Facts::Parts {
   std::map<std::string, Stored> inherited{};
   std::map<std::string, held::Nest> nests{};
   std::optional<std::set<std::string>> shared_classes{};
+  std::optional<std::set<const classfile::Method*>> given_to_others{};  // analysis::ExposedTo
   std::optional<bool> may_box{};
   std::optional<std::vector<InvariantAudit>> audits{};
 };

@@ -19,12 +19,12 @@ struct HandedOut {
 /// Returns the objects that a caller gets as results, from fields or as arguments of its own code, also inside objects of the JDK.
 std::vector<HandedOut> handed_out(Code& code);
 
-/// `others` adds the methods that the table of the JDK does not describe.
+/// `others` is the code that may run inside a call: a caller's, and the methods that the table of the JDK does not describe.
 enum class ExposedTo : std::uint8_t { callers, others };
 
-/// Returns the methods that these may run on objects of classes that callers cannot name. Beside those of handed_out(), the
-/// objects are the ones that the code throws, stores in a caller's container, or passes to a method that a caller may implement.
-/// They are also all that a declared type on the way to a caller admits, if the code handles them under a type that callers can
+/// Returns the methods that these may run on objects of classes that callers cannot name. Callers get the objects of handed_out(),
+/// and those that the code throws, stores in their containers, or passes to a method that they may implement. An object also
+/// counts if a declared type on one of these ways admits it, provided that the code handles it under a type that callers can
 /// name.
 std::set<const classfile::Method*> exposed_methods(CallGraph& code, ExposedTo to);
 

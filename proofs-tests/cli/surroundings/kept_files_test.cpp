@@ -15,10 +15,10 @@ TEST_F(KeptFiles, AReportReplacesNothingThatWasRead) {
       0);
   for (const std::string line :
        {"check sources --report json=sources/Total.java", "check sources --report sarif=link",
-        "scan sources --write-baseline link", "equiv sources sources -o link",
-        "check sources/Use.java -cp sources -o link", "check lib -o lib/Total.class",
-        "check Total -cp lib.jar -o lib.jar"})
+        "scan sources --write-baseline link", "check sources/Use.java -cp sources -o link",
+        "check lib -o lib/Total.class", "check Total -cp lib.jar -o lib.jar"})
     expect("bounded " + line, 1, "it is an input");
+  expect("bounded equiv sources sources -o link", 1, "replaces no source");
   expect("cksum sources/* lib/* lib.jar | cmp - sums", 0);
 }
 

@@ -44,6 +44,7 @@ const std::vector<Row> kRows = {
     {"InBoundOfVariable", with_part("12 / n", "public static <C extends Collection<Op>> void fill(List<C> to) { if (to != null && !to.isEmpty() && to.get(0) != null) to.get(0).add(new Part()); }"), "check", 5, kFails},
     {"BesideBoundThatOnlyGives", with_part("12 / n", std::string("public static int count(List<? extends Op> from) { return from == null ? 0 : from.size(); }") + kKeeps), "check", 0, "safe"},
     {"BesideAnotherObjectThatLeaves", with_part("12 / n", "private static final class Same implements Op { public int apply(int n) { return n; } } public static Op same() { return new Same(); } public static int once() { return Optional.<Op>of(new Part()).get().apply(3); }"), "check", 0, "safe"},
+    {"InAnOverrideOfTheCaller", with_part("12 / n", "public static class Teller { protected void on(Op op) { } public void tell() { on(new Part()); } }"), "check", 5, kFails},
     {"AsCause", kDetail + "public static Error make() { Error e = new Error(); e.initCause(new Detail()); return e; } }", "check", 5, "Detail.getMessage"},
     {"AsExceptionThatStaysInside", kDetail + "public static int count() { List<Exception> own = new ArrayList<>(); own.add(new Detail()); return own.size(); } public static Error make() { return new Error(); } }", "check", 0, "safe"},
 };

@@ -78,14 +78,16 @@ TEST_F(NarrowRules, TheAuditIgnoresAPrivateClassWhoseObjectsStayInside) {
 }
 
 TEST_F(NarrowRules, TheAuditCountsAPrivateClassWhoseObjectsMayLeave) {
-  for (
-      const char* exit :
-      {"public Object[] all() { return new Object[] {top}; }",
-       "protected void on(Object o) {} public void tell() { on(top); }",
-       "private List<Object> out; public void to(List<Object> o) { out = o; } "
-       "public void tell() { if (out != null) out.add(new Cell()); }",
-       R"(public void log() { java.util.logging.Logger.getLogger("t").log(java.util.logging.Level.INFO, "{0}", new Cell()); })"})
-    EXPECT_TRUE(ends(check(std::string(kCell) + exit), 5, "a caller can run it")) << exit;
+  for (const char* exit : {"public Object[] all() { return new Object[] {top}; }",
+                           "protected void on(Object o) {} public void tell() { on(top); }",
+                           "private List<Object> out; public void to(List<Object> o) { out = o; } "
+                           "public void tell() { if (out != null) out.add(new Cell()); }"})
+    EXPECT_TRUE(ends(check(std::string(kCell) + exit), 5, "it fails at T.java:3")) << exit;
+  EXPECT_TRUE(ends(
+      check(
+          std::string(kCell) +
+          R"(public void log() { java.util.logging.Logger.getLogger("t").log(java.util.logging.Level.INFO, "{0}", new Cell()); })"),
+      5, "a caller can run it"));
 }
 
 constexpr const char* kJob =
@@ -104,7 +106,7 @@ TEST_F(NarrowRules, APrivateObjectThatLeavesThroughAnAliasIsNeverSafe) {
         "public static Map<String, List<Runnable>> all() { Map<String, List<Runnable>> m = new "
         "TreeMap<>(); m.computeIfAbsent(\"a\", k -> new ArrayList<>()).add(new Job()); return m; "
         "}"})
-    EXPECT_TRUE(ends(check(std::string(kJob) + exit), 5, "a caller can run it")) << exit;
+    EXPECT_TRUE(ends(check(std::string(kJob) + exit), 5, "it fails at T.java:3")) << exit;
   EXPECT_TRUE(ends(check(R"(
     private static final class It implements Iterator<Integer> {
       int left;
@@ -112,7 +114,7 @@ TEST_F(NarrowRules, APrivateObjectThatLeavesThroughAnAliasIsNeverSafe) {
       public Integer next() { return 1 / left; }
     }
     public static Iterable<Integer> all() { return It::new; })"),
-                   5, "a caller can run it"));
+                   5, "it fails at T.java:7"));
 }
 
 TEST_F(NarrowRules, APrivateObjectStaysInsideIfItsClassIsNotWidenedOrNoResultAdmitsIt) {
@@ -129,7 +131,7 @@ TEST_F(NarrowRules, APrivateRecordIsAuditedOnlyIfItHasAMethodOfItsOwn) {
       "public static Object[][] grid() { Object[][] g = new Object[1][1]; g[0][0] = new P(0); "
       "return g; } private record P(int n) ";
   EXPECT_TRUE(ends(check(grid + R"({ public final String toString() { return "" + 1 / n; } })"), 5,
-                   "a caller can run it"));
+                   "it fails at T.java:3"));
   EXPECT_TRUE(ends(check(grid + "{ }"), 0, "safe"));
 }
 

@@ -105,8 +105,11 @@ class Audit {
              std::ranges::any_of(api_.calls().calls(*m.method), [&](const analysis::Point& at) {
                return ran.contains(at.in.method);
              });
-    const auto to =
-        ran.contains(m.method) ? analysis::ExposedTo::callers : analysis::ExposedTo::others;
+    return is_exposed(m, analysis::ExposedTo::callers) ||
+           (!ran.contains(m.method) && is_exposed(m, analysis::ExposedTo::others));
+  }
+
+  bool is_exposed(const MethodPlace& m, analysis::ExposedTo to) {
     if (!exposed_.contains(to)) exposed_[to] = exposed_methods(api_.calls(), to);
     return exposed_[to].contains(m.method);
   }
