@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <heapsum/task/description_work.hpp>
 
+#include <heapsum/report/graph.hpp>
+
 namespace heapsum::task {
 
 /// A guarded heap has many cases for each object, and each guard is simplified and printed.
@@ -17,6 +19,10 @@ Work work_of_description(const report::HeapPicture& heap) {
 /// With deferred sets, the solver first lists the targets of each field, and long formulas move into definitions.
 Work work_of_description(const report::PathFinding& path) {
   constexpr Work kWorkOfField = 10, kWorkOfDefinition = 10;
+  // A wordless path has only its graph.
+  constexpr Work kNodesOfUnit = 4;
+  if (path.graph && path.heap.roots.empty() && !path.log)
+    return path.graph->nodes.size() / kNodesOfUnit;
   Work work = work_of_description(path.heap);
   if (!path.log) return work;
   constexpr Work kWorkOfExampleObject = 40;  // the solver decides its aliases

@@ -38,11 +38,11 @@ std::uint64_t limit_of_asserted(const Bounds& bounds) {
 
 std::optional<InvariantRun> invariant_run(const syntax::Program& program, const Continuation& k) {
   std::optional<InvariantRun> run;
-  k.newest_where([&](const Frame& frame) {
+  const Frame* waiting = k.newest_where([&](const Frame& frame) {
     if (const auto* check = std::get_if<CheckOf>(&frame)) run = run_at(program, check->at);
     return run.has_value();
   });
-  return run;
+  return waiting != nullptr ? run : std::nullopt;
 }
 
 const Thrown* thrown_before_invariant(const syntax::Program& program, const Continuation& k) {

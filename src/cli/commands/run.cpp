@@ -40,9 +40,11 @@ using semantics::Config;
 
 std::unique_ptr<report::Writer> writer_of(const task::Task& task, const options::Run& options,
                                           const OpenReport<options::Format>& to) {
-  return to.kind == options::Format::smt2
-             ? report::make_smt_writer(task.program(), to.out->stream())
-             : path_writer(options, to, to.out->stream());
+  if (to.kind != options::Format::smt2) return path_writer(options, to, to.out->stream());
+  // Other reports share its paths, also those that an abrupt end leaves.
+  return report::make_smt_writer(
+      task.program(), to.out->stream(),
+      options.reports.empty() ? report::Formulas::wordless : report::Formulas::whole);
 }
 
 bool shows_decisions(const options::Run& options) {

@@ -45,33 +45,44 @@ void refuse_other_code(const Subject& s, ExprId e, ExprId call) {
   for (const ExprId part : children(node)) refuse_other_code(s, part, call);
 }
 
-/// The evaluator skips the operand of a throw. So it must only build the exception, from variables and fields of the receiver.
-bool only_builds_exception(const syntax::Program& program, ExprId at) {
+/// The evaluator skips the operand of a throw. So it may only build an exception and its message, from variables and from fields
+/// of the receiver.
+bool only_builds(const Subject& s, ExprId e, bool is_in_constructor) {
   using namespace syntax;
-  const ExprId operand = std::get<Throw>(program[at].node).value;
-  const auto is_of_exception = [&](MethodId m) {
-    return program[m].is_library || (program[m].role == Method::Role::constructor &&
-                                     program[operand].type.of == program[m].owner);
+  const Program& program = s.program;
+  const Roles& roles = s.task.plan.roles;
+  const Node& node = program[e].node;
+  const auto is_this = [&](ExprId object) {
+    const auto* variable = std::get_if<syntax::Variable>(&program[object].node);
+    return variable != nullptr && variable->name == "this";
   };
-  std::vector<ExprId> code = subexpressions(program, operand);
-  for (const MethodId m : reached_methods(program, operand)) {
-    if (!is_of_exception(m)) return false;
-    if (!program[m].is_library)
-      std::ranges::copy(subexpressions(program, program[m].body), std::back_inserter(code));
+  bool is_plain =
+      is_one_of<syntax::Variable, Null, Boolean, Integer, Text, New, Begin, Let, Convert>(node);
+  if (const auto* read = std::get_if<ReadField>(&node)) is_plain = is_this(read->object);
+  if (const auto* write = std::get_if<WriteField>(&node))
+    is_plain = write->variable == "new!" || (is_in_constructor && write->variable == "this");
+  if (const auto* call = std::get_if<Invoke>(&node)) {
+    const Method& m = program[call->target];
+    const bool is_on_new = call->of_class ||
+                           is_one_of<New, Let, Invoke>(program[call->object].node) ||
+                           (is_in_constructor && is_this(call->object));
+    const bool builds_exception =
+        m.role == Method::Role::constructor && program.throwable &&
+        is_subclass(program, m.owner, *program.throwable) &&
+        (m.is_library ||
+         (!s.code_of({m.body}).methods.contains(call->target) && only_builds(s, m.body, true)));
+    is_plain = is_on_new && (builds_exception || roles.printers.contains(call->target) ||
+                             roles.boxers.contains(call->target));
   }
-  return std::ranges::all_of(code, [&](ExprId e) {
-    const Node& node = program[e].node;
-    const auto* read = std::get_if<ReadField>(&node);
-    const auto* holder =
-        read != nullptr ? std::get_if<syntax::Variable>(&program[read->object].node) : nullptr;
-    const auto* write = std::get_if<WriteField>(&node);
-    const bool is_in_operand = std::ranges::count(subexpressions(program, operand), e) > 0;
-    return is_one_of<syntax::Variable, Null, Boolean, Integer, Text, New, Begin, Let, Invoke,
-                     Convert>(node) ||
-           (holder != nullptr && holder->name == "this") ||
-           (write != nullptr &&
-            (is_in_operand ? write->field.ends_with('!') : write->variable == "this"));
-  });
+  return is_plain && std::ranges::all_of(children(node), [&](ExprId part) {
+           return only_builds(s, part, is_in_constructor);
+         });
+}
+
+bool only_builds_exception(const Subject& s, ExprId at) {
+  const ExprId operand = std::get<syntax::Throw>(s.program[at].node).value;
+  return is_one_of<syntax::New, syntax::Invoke>(s.program[operand].node) &&
+         only_builds(s, operand, false);
 }
 
 bool is_same_recursion(const Recursion& a, const Recursion& b) {
@@ -92,9 +103,8 @@ Subject::Subject(TreeTask of, const Limits& limits, Costs& costs)
       logic(program, task.plan),
       facts(logic, limits, costs),
       keeps(syntax::keeps_invariants(program)) {
-  std::erase_if(task.refusals, [&](const auto& refusal) {
-    return !only_builds_exception(program, refusal.first);
-  });
+  std::erase_if(task.refusals,
+                [&](const auto& refusal) { return !only_builds_exception(*this, refusal.first); });
   find_method();
   find_tree();
   find_own_fields();
@@ -208,6 +218,13 @@ std::optional<std::size_t> Subject::own_number(const Field& f) const {
 std::string Subject::plain_name(const Field& f) const {
   const std::string& name = syntax::field(program, f.owner, f.slot).name;
   return f.owner == program.statics ? name.substr(name.rfind('.') + 1) : name;
+}
+
+std::vector<syntax::ClassId> Subject::changing_classes() const {
+  std::vector all{node};
+  if (program.has_this()) all.push_back(program.entry_owner);
+  if (program.statics) all.push_back(*program.statics);
+  return all;
 }
 
 Expr Subject::is_box(const Expr& value) {

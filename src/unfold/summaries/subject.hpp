@@ -44,6 +44,8 @@ class Subject {
   /// States what each value of the type satisfies. An object that is no node is of the input, or is a box.
   Expr is_typed(const Expr& value, syntax::Type type);
   Expr is_box(const Expr& value);
+  /// The classes whose objects the method may write.
+  [[nodiscard]] std::vector<syntax::ClassId> changing_classes() const;
 
   /// A query without an answer proves nothing. Once a limit is reached, these end the attempt.
   Answer check(const Exprs& assumptions);

@@ -38,16 +38,26 @@ class Passes::Evaluation {
     const bool is_of_tree = subject_.is_of_node(f) || subject_.is_of_holder(f);
     if (!f.is_ghost && subject_.is_of_node(f))
       if (const auto value = read_node(f, holder)) return *value;
-    if (f.is_ghost ? is_node(holder) : is_of_tree)
+    if (f.is_ghost ? subject_.is_written(f) && may_change(holder) : is_of_tree)
       refuse(fmt::format(
           "the invariant reads {} of an object that is neither a node below nor a bound",
           subject_.shown_name(f)));
     return logic_.content(f, holder);
   }
 
-  [[nodiscard]] bool is_node(const Expr& e) const {
-    return is(e, m_.own[kSelf]) ||
-           std::ranges::any_of(m_.below, [&](const Measure& child) { return is(e, child[kSelf]); });
+  /// By its declared type, the object may be one that the method writes.
+  [[nodiscard]] bool may_change(const Expr& object) const {
+    std::optional<syntax::Type> type;
+    for (std::size_t k = 0; k < m_.keys.size(); ++k)
+      if (is(object, m_.own[k]) ||
+          std::ranges::any_of(m_.below, [&](const Measure& child) { return is(object, child[k]); }))
+        type = m_.keys[k].type;
+    for (const Pass& pass : passes_.all)
+      for (const Pass::Input& input : pass.inputs)
+        if (is(object, input.variable)) type = input.type;
+    return !type || std::ranges::any_of(subject_.changing_classes(), [&](syntax::ClassId of) {
+      return syntax::is_subclass(subject_.program, of, type->of);
+    });
   }
 
   /// Returns the key of the field, at the end of this path.

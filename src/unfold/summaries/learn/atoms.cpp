@@ -86,8 +86,8 @@ class AtomFinder::Collection {
         value.is_int() || is_rank(slot) ? m_.rank_of(value) : std::nullopt;
     if (!rank) return;
     add_number(*rank, slot, Where::root);
-    if (!finder_.dimensions_.is_computed(slot)) return;
-    tests_.insert(tests_.end(), {*rank <= -1, *rank <= 0, m_.is_within_bound(*rank)});
+    if (!is_rank(slot)) tests_.insert(tests_.end(), {*rank <= -1, *rank <= 0});
+    if (finder_.dimensions_.is_computed(slot)) tests_.push_back(m_.is_within_bound(*rank));
   }
 
   void add_key(std::size_t k, const Measure& tree, const std::string& name, Where where) {

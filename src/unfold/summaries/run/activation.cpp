@@ -102,9 +102,12 @@ Expr Activation::read(const Field& f, const Expr& holder) {
     return own ? own_[*own] : forest_.unknown(f.type);
   }
   if (f.is_ghost) {
-    const Expr is_made = subject_.is_of_node(f) && forest_.cell_at(holder) != nullptr
+    // A ghost field has its default on the input, and no cell keeps track of it.
+    const Expr is_changed =
+        subject_.is_written(f) ? logic_.is_of(holder, subject_.changing_classes()) : logic_.no;
+    const Expr is_made = forest_.cell_at(holder) != nullptr
                              ? logic_.yes
-                             : subject_.is_box(holder);
+                             : logic_.either(is_changed, subject_.is_box(holder));
     return logic_.choose(is_made, forest_.unknown(f.type), logic_.default_of(f.type));
   }
   if (subject_.is_of_node(f)) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The signatures of the recursions and loops, and the places of their predicates.
 #include <algorithm>
+#include <numeric>
 
 #include <heapsum/syntax/reach.hpp>
 
@@ -72,7 +73,11 @@ void Activation::give_cursor(RecursionId loop) {
     if (subject_.is_node(r.parameters[i].type) && is_assigned(loop, i) &&
         (!s.cursor || merit(i) > merit(*s.cursor)))
       s.cursor = i;
-  if (s.cursor) throw Restart{};
+  if (!s.cursor) return;
+  // The predicate must relate the counters of the holder to the new tree, also if the loop ignores them.
+  s.own.resize(subject_.own.size());
+  std::iota(s.own.begin(), s.own.end(), 0);
+  throw Restart{};
 }
 
 Use Activation::use_of(RecursionId id, Predicate::Kind kind, const Places& places) {
