@@ -34,10 +34,11 @@ class StructurePrinter::Walk {
       }
       all_.picture.roots.push_back(link_to(name, object));
     }
+    // The nodes of a long chain need no further indentation.
+    constexpr std::size_t kFewRows = 5;
+    const bool is_long_chain = inner_links_.size() <= 1 && rows_.size() > kFewRows;
     for (const Row& row : rows_) {
-      // Without a second link the structure is a chain, whose nodes need no further indentation.
-      const std::size_t depth =
-          inner_links_.size() > 1 ? row.depth : std::min<std::size_t>(row.depth, 1);
+      const std::size_t depth = is_long_chain ? std::min<std::size_t>(row.depth, 1) : row.depth;
       all_.lines.push_back(fmt::format("{:{}}{}{}{}", "", 2 * depth, row.head,
                                        row.values.empty() ? "" : "  ",
                                        fmt::join(row.values, ", ")));
