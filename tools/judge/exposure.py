@@ -26,7 +26,8 @@ SUPERTYPES = [
     Route("public static class Base<T> extends ArrayList<T> { }\n"
           "public static final class Table extends Base<Op> { public Table() { add(#v); } }", "new App.Table()"),
     Route("public static final class Table extends ArrayList<Op> { private Table() { } }\n"
-          "public static Table table() { Table all = new Table(); List<Op> same = all; same.add(#v); return all; }", "App.table()"),
+          "public static Table table() { Table all = new Table(); List<Op> same = all; same.add(#v); return all; }",
+          "App.table()"),
     Route("public interface Ops extends List<Op> { }\n"
           "private static final class Own extends ArrayList<Op> implements Ops { Own() { add(#v); } }\n"
           "public static Ops ops() { return new Own(); }", "App.ops()"),
@@ -45,19 +46,23 @@ BOUNDS = [
           ' C row = to == null ? null : to.get("a"); if (row != null) row.add(#v); }',
           'after(() -> App.fill(new HashMap<>(Map.of("a", mine))), mine)'),
     Route("public static void fill(Supplier<? extends List<Op>> to) {"
-          " List<Op> row = to == null ? null : to.get(); if (row != null) row.add(#v); }", "after(() -> App.fill(() -> mine), mine)"),
+          " List<Op> row = to == null ? null : to.get(); if (row != null) row.add(#v); }",
+          "after(() -> App.fill(() -> mine), mine)"),
     Route("public static final class Filler<C extends List<Op>> { public void fill(List<C> to) {"
           " if (to != null && !to.isEmpty() && to.get(0) != null) to.get(0).add(#v); } }",
           "after(() -> new App.Filler<ArrayList<App.Op>>().fill(new ArrayList<>(List.of(mine))), mine)"),
 ]
 CAUSES = [
-    Route("public static Exception make() { Exception e = new IllegalStateException(); e.initCause(#v); return e; }", "App.make()"),
-    Route("public static IllegalStateException make() { IllegalStateException e = new IllegalStateException(); e.initCause(#v); return e; }",
+    Route("public static Exception make() { Exception e = new IllegalStateException(); e.initCause(#v); return e; }",
+          "App.make()"),
+    Route("public static IllegalStateException make() { IllegalStateException e = new IllegalStateException();"
+          " e.initCause(#v); return e; }",
           "App.make()"),
     Route('public static IllegalArgumentException make() { return new IllegalArgumentException("a", #v); }', "App.make()"),
     Route("public static final class Refused extends Exception { }\n"
           "public static Refused make() { Refused e = new Refused(); e.initCause(#v); return e; }", "App.make()"),
-    Route("public static List<Error> make() { List<Error> all = new ArrayList<>(); all.add(new Error()); all.get(0).initCause(#v); return all; }",
+    Route("public static List<Error> make() { List<Error> all = new ArrayList<>(); all.add(new Error());"
+          " all.get(0).initCause(#v); return all; }",
           "App.make()"),
 ]
 COLLECTIONS = [
@@ -65,13 +70,16 @@ COLLECTIONS = [
           ' all.computeIfAbsent("a", k -> new ArrayList<>()).add(#v); return all; }', "App.all()"),
     Route("public static List<List<Op>> all() { List<List<Op>> all = new ArrayList<>(); all.add(new ArrayList<>());"
           " all.get(0).add(#v); return all; }", "App.all()"),
-    Route("public static List<Op[]> all() { List<Op[]> all = new ArrayList<>(); all.add(new Op[1]); all.get(0)[0] = #v; return all; }",
+    Route("public static List<Op[]> all() { List<Op[]> all = new ArrayList<>(); all.add(new Op[1]); all.get(0)[0] = #v;"
+          " return all; }",
           "App.all()"),
     Route("public static List<? extends Map<String, ? extends Op>> all() { List<Map<String, Op>> all = new ArrayList<>();"
           ' all.add(new HashMap<>()); for (Map<String, Op> one : all) one.put("a", #v); return all; }', "App.all()"),
-    Route("public static Optional<List<Op>> all() { Optional<List<Op>> all = Optional.of(new ArrayList<>()); all.get().add(#v); return all; }",
+    Route("public static Optional<List<Op>> all() { Optional<List<Op>> all = Optional.of(new ArrayList<>());"
+          " all.get().add(#v); return all; }",
           "App.all()"),
-    Route("public static Deque<Collection<Op>> all() { Deque<Collection<Op>> all = new ArrayDeque<>(); all.push(new LinkedList<>());"
+    Route("public static Deque<Collection<Op>> all() { Deque<Collection<Op>> all = new ArrayDeque<>();"
+          " all.push(new LinkedList<>());"
           " all.peek().add(#v); return all; }", "App.all()"),
 ]
 
@@ -87,8 +95,8 @@ class Subject:
     harmless_call: str  # on the object #v
 
 
-OPERATION = Subject("Op", "private static final class #c implements Op { public int apply(int n) { return #b; } }", "12 / n", "n / 12",
-                    "#v.apply(4)")
+OPERATION = Subject("Op", "private static final class #c implements Op { public int apply(int n) { return #b; } }",
+                    "12 / n", "n / 12", "#v.apply(4)")
 EXCEPTION = Subject("Exception", "private static final class #c extends Exception { private final int[] lines; "
                     "#c(int n) { lines = new int[n & 1]; } @Override public String getMessage() { return #b; } }",
                     'lines[0] == 0 ? "a" : "b"', '"a"', "#v.getMessage().length()")
@@ -136,9 +144,10 @@ def exposure_program(seed: int) -> tuple[Program, Lines]:
         members.append(f"public static int inner() {{ return {filled(subject.harmless_call, v=made('Given', 1))}; }}")
     if not is_faulty and choices.random() < 0.5:
         use = filled(subject.harmless_call, v="kept") if choices.random() < 0.5 else "kept == null ? 0 : 1"
-        members += [declared("Kept", subject.faulty),
-                    f"public static int keeps() {{ {filled(choices.choice(KEEPERS), t=subject.type, v=made('Kept', 1), u=use)} }}"]
+        keeper = filled(choices.choice(KEEPERS), t=subject.type, v=made("Kept", 1), u=use)
+        members += [declared("Kept", subject.faulty), f"public static int keeps() {{ {keeper} }}"]
     head = "public final class App" + (f" extends {route.extends}" if route.extends else "")
-    main = block("public static void main(String[] arguments)", ["ArrayList<App.Op> mine = new ArrayList<>();", f"take({route.taken});"])
+    main = block("public static void main(String[] arguments)",
+                 ["ArrayList<App.Op> mine = new ArrayList<>();", f"take({route.taken});"])
     return (Program({APP: ["package p;", *IMPORTS, *block(head, members)]}),
             ["package p;", *IMPORTS, *block("public class Replay", [*TAKER, *main])])

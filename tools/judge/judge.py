@@ -132,9 +132,10 @@ class Campaign:
         counts = self.counts
         ending = f"{self.findings.total()} findings{f' ({kinds})' if kinds else ''}"
         if self.options.mode == "exposure":
-            earlier = (f"{counts['passing earlier']} passed earlier ({counts['failing and passing earlier']} of these fail on the JVM), "
-                       if self._earlier else "")
-            return (f"judge: {counts['programs']} programs ({counts['refused']} refused), {counts['exposing and failing']} fail on the JVM, "
+            earlier = (f"{counts['passing earlier']} passed earlier "
+                       f"({counts['failing and passing earlier']} of these fail on the JVM), " if self._earlier else "")
+            return (f"judge: {counts['programs']} programs ({counts['refused']} refused),"
+                    f" {counts['exposing and failing']} fail on the JVM, "
                     f"{counts['exposing and passing']} pass, {earlier}{ending}")
         return (f"judge: {counts['programs']} programs ({counts['refused']} refused), {counts['calls']} calls, "
                 f"{counts['failing']} failing methods, {counts['safe']} safe methods of {counts['checked']} checked, "
@@ -158,8 +159,10 @@ def main() -> int:
     length.add_argument("--programs", type=positive, metavar="N")
     length.add_argument("--minutes", type=positive, metavar="M")
     parser.add_argument("--mode", choices=[*GENERATORS, "jdk", "exposure"],
-                        help="judge only check, check with JML, equiv, strings and maps, calls drawn from the JDK, or private objects that leave")
-    parser.add_argument("--against", metavar="BINARY", help="with --mode exposure, also report the right passes of this heapsum that are lost")
+                        help="judge only check, check with JML, equiv, strings and maps, calls drawn from the JDK, "
+                             "or private objects that leave")
+    parser.add_argument("--against", metavar="BINARY",
+                        help="with --mode exposure, also report the right passes of this heapsum that are lost")
     parser.add_argument("--contracts", dest="mode", action="store_const", const="contracts", help="the same as --mode contracts")
     parser.add_argument("--jobs", type=positive, default=1, help="workers, each with one JVM (1)")
     parser.add_argument("--shrink", type=int, default=10, metavar="N", help="shrink the first N findings of each kind (10)")
