@@ -37,7 +37,7 @@ std::optional<Expression> MethodPlanner::call_of_invariant(const java::KeptInvar
 }
 
 bool MethodPlanner::add_invariants(const Object& on, Role role) {
-  for (const java::KeptInvariant& kept : wish_.kept) {
+  return std::ranges::all_of(wish_.kept, [&](const java::KeptInvariant& kept) {
     const std::optional<Expression> call = call_of_invariant(kept, on);
     if (!call) return false;
     if (call->descriptor != "Z")
@@ -46,8 +46,8 @@ bool MethodPlanner::add_invariants(const Object& on, Role role) {
       builder_.add(Statement::Kind::condition, *call);
     else
       builder_.add(Statement::Kind::action, asserted(*call));
-  }
-  return true;
+    return true;
+  });
 }
 
 }  // namespace heapsum::drivers

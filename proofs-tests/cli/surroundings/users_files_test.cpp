@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // No option replaces a source or class of the user's, and no compiler runs code of the user's.
+#include <fmt/format.h>
+
 #include "cases.hpp"
 
 namespace heapsum::testing::users_files_test {
@@ -83,7 +85,7 @@ TEST_F(UsersFiles, EachOptionReplacesItsOwnEarlierOutput) {
   for (const std::string line :
        {"lower Plain.java --entry of -o of.javalite", "contract Plain.java -o found.jml",
         "weave Half.java -o woven", "java-library lib", "run p.javalite -o paths.txt"})
-    expect("heapsum " + line + " && heapsum " + line, 0);
+    expect(fmt::format("heapsum {0} && heapsum {0}", line), 0);
   expect("heapsum run p.javalite -o of.javalite", 1, "replaces no source");
 }
 

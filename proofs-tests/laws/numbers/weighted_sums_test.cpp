@@ -52,7 +52,7 @@ struct WeightedSums : ::testing::Test {
     return found;
   }
 
-  guard::Answer answer(const std::vector<Formula>& formulas, unsigned effort) {
+  guard::Answer answer(const std::vector<Formula>& formulas, unsigned effort) const {
     const auto chain = solver::make_chain(terms, {.limits = {effort}});
     guard::Path path;
     guard::Verdict last;

@@ -143,10 +143,11 @@ class MethodTests {
       return std::ranges::any_of(tests,
                                  [&](ExprId known) { return line_of(known) == line_of(test); });
     };
-    for (std::size_t next = 0; next < blocks.size(); ++next) {
+    for (std::size_t next = 0; next < blocks.size();) {
+      const std::size_t block = blocks[next++];
       const bool is_first = tests.empty();
       for (const Edge& edge : edges) {
-        if (edge.to != blocks[next]) continue;
+        if (edge.to != block) continue;
         if (is_first || (edge.test && is_of_same_statement(*edge.test))) add(edge);
         for (const Edge& inner : edges)
           if (edge.from >= edge.to && inner.test && inner.from >= edge.to &&

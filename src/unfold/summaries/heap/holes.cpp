@@ -66,8 +66,10 @@ void Holes::find_interface() {
   for (const Expr& test : root_tests_) add(test, m_.own);
   for (const Measure& child : m_.below)
     for (const Expr& test : tests_) add(test, child);
-  for (std::size_t i = 0; i < interface_.size(); ++i)
-    for (const Measure& child : m_.below) add(m_.definitions[interface_[i]], child);
+  for (std::size_t next = 0; next < interface_.size();) {
+    const Expr& definition = m_.definitions[interface_[next++]];
+    for (const Measure& child : m_.below) add(definition, child);
+  }
 }
 
 Context Holes::unknown(const Fresh& fresh) const {

@@ -86,6 +86,22 @@ class Guesser {
     return std::nullopt;
   }
 
+  /// A loop with one exit may keep its verdict in a flag. Returns that result, and the value with which the flag starts.
+  std::optional<std::pair<std::size_t, Expr>> flag_of(RecursionId id) {
+    const Recursion& r = recursion(id);
+    if (!r.loop || r.loop->exits.size() != 1) return std::nullopt;
+    for (const PassLevel::Call& call : passes_.level(std::nullopt, Calls::opaque).calls)
+      for (std::size_t i = 0; call.pass == id && i < r.parameters.size(); ++i) {
+        const auto output =
+            std::ranges::find(r.loop->outputs, r.parameters[i].slot, &Variable::slot);
+        if (output != r.loop->outputs.end() &&
+            (call.arguments[i].is_true() || call.arguments[i].is_false()))
+          return {
+              {static_cast<std::size_t>(output - r.loop->outputs.begin()) + 1, call.arguments[i]}};
+      }
+    return std::nullopt;
+  }
+
   /// A result is a key of its own, which adds to the result of null if that depends on the arguments.
   void guess_results(RecursionId id) {
     Pass& pass = passes_.all[id];
@@ -93,13 +109,14 @@ class Guesser {
     const Expr usual = usual_result(id).value_or(logic_.number(0));
     const bool is_number = r.results[0].is_number() && !r.loop;
     pass.good = is_number && usual.get_numeral_int64() > 0 ? logic_.number(0) : usual;
+    if (const auto flag = flag_of(id)) std::tie(pass.verdict, pass.good) = *flag;
     pass.passes = m_.add({.kind = Key::Kind::passes}, logic_.yes);
     const Exprs of_null = passes_.on_null(id).results;
     for (std::size_t i = 0; i < r.results.size(); ++i) {
       if (r.results[i].is_reference())
         refuse(fmt::format("{} yields an object", name_of(id)), start_of(logic_.program, r));
-      if (i == 0 && !is_number) {
-        pass.results.push_back(usual);
+      if ((i == 0 || i == pass.verdict) && !is_number) {
+        pass.results.push_back(i == 0 ? usual : *pass.good);
         continue;
       }
       const bool is_literal = variables_of(logic_, of_null[i]).empty();
@@ -121,9 +138,9 @@ class Guesser {
     Pass& pass = passes_.all[id];
     pass.is_quiet = false;
     for (const PassLevel& level : {passes_.on_null(id), passes_.level(id, Calls::good)})
-      for (const Leaf& leaf : logic_.leaves(level.results[0]))
+      for (const Leaf& leaf : logic_.leaves(level.results[pass.verdict]))
         if ((leaf.value.is_numeral() || leaf.value.is_bool()) &&
-            !subject_.proves(passes_.is_good(id, {leaf.value}),
+            !subject_.proves(passes_.is_good(id, leaf.value),
                              logic_.both(leaf.when, passes_.has_no_error(level))))
           return;
     pass.is_quiet = true;
@@ -224,6 +241,15 @@ class Guesser {
     return test;
   }
 
+  /// `compare(key, bound) <= 0` tests `<` and `==` apart. As two inequalities, they give one clause.
+  Expr by_order(const Expr& formula, const Exprs& handed) const {
+    Rewriter rewrite(logic_);
+    for (const Expr& atom : atoms_of(formula))
+      if (kind_of(atom) == Z3_OP_EQ && atom.arg(0).is_int() && mentions(logic_, atom, handed))
+        rewrite.put(atom, atom.arg(0) <= atom.arg(1) && atom.arg(1) <= atom.arg(0));
+    return rewrite(formula);
+  }
+
   /// Returns the tests of a level that relate its inputs to its root.
   Exprs guard_of(RecursionId id) {
     const PassLevel level = passes_.level(id, Calls::good);
@@ -235,7 +261,8 @@ class Guesser {
         if (is(call.inputs[i], pass.inputs[i].variable)) handed.push_back(call.inputs[i]);
     const Scope scope(subject_.facts);
     subject_.facts.add(passes_.is_level());
-    for (const Expr& test : clauses_of(subject_, passes_.returns_good(id, level))) {
+    for (const Expr& test :
+         clauses_of(subject_, by_order(passes_.returns_good(id, level), handed))) {
       if (!mentions(logic_, test, inputs) ||
           (offsets_[id] && mentions(logic_, test, {pass.inputs[offsets_[id]->input].variable})))
         continue;
@@ -266,7 +293,7 @@ class Guesser {
   [[nodiscard]] Expr if_good(RecursionId id, const Expr& result) const {
     if (kind_of(result) != Z3_OP_ITE || !is(unwrapped(result), result)) return result;
     const Expr a = if_good(id, result.arg(1)), b = if_good(id, result.arg(2));
-    const auto is_bad = [&](const Expr& e) { return is(passes_.is_good(id, {e}), logic_.no); };
+    const auto is_bad = [&](const Expr& e) { return is(passes_.is_good(id, e), logic_.no); };
     return is_bad(a) ? b : is_bad(b) ? a : logic_.choose(result.arg(0), a, b);
   }
 

@@ -108,8 +108,12 @@ class Induction {
         general.push_back(subject_.is_typed(m_.own[k], m_.keys[k].type));
     for (RecursionId id = 0; id < passes_.all.size(); ++id) {
       const Pass& pass = passes_.all[id];
-      const Expr is_good = passes_.is_good(id, pass.results);
+      const Expr is_good = passes_.is_good(id, pass.results[pass.verdict]);
       general.push_back(m_.own[pass.passes]);
+      // One pass may call another on its own root.
+      for (const Pass& other : passes_.all)
+        if (&other != &pass)
+          general.push_back(logic_.implies(m_.own[pass.passes], m_.own[other.passes]));
       if (!mentions(logic_, is_good, passes_.inputs_of(id)))
         general.push_back(logic_.implies(m_.own[pass.passes], is_good));
     }

@@ -100,8 +100,9 @@ class Passes::Evaluation {
     for (std::size_t i = 0; i < arguments.size(); ++i)
       if (is(passes_.all[id].arguments[i], logic_.self) && !is(arguments[i], logic_.self))
         refuse("the invariant calls a pass of another object");
-    for (std::size_t i = 0; i < passes_.all[id].inputs.size(); ++i) {
-      const Pass::Input input = passes_.all[id].inputs[i];
+    // A read may add an input.
+    while (made.inputs.size() < passes_.all[id].inputs.size()) {
+      const Pass::Input input = passes_.all[id].inputs[made.inputs.size()];
       const Expr& argument = arguments[input.parameter];
       made.inputs.push_back(input.field == nullptr
                                 ? argument
@@ -129,7 +130,7 @@ class Passes::Evaluation {
     const Pass& pass = passes_.all[id];
     if (calls_ == Calls::opaque) {
       const Exprs results = any_results(id);
-      made.is_good = passes_.is_good(id, results);
+      made.is_good = passes_.is_good(id, results[pass.verdict]);
       return results;
     }
     Rewriter there(logic_);
@@ -144,7 +145,8 @@ class Passes::Evaluation {
     level.errors.emplace_back(Site{}, logic_.all({guard, logic_.negated(made.is_good), fails}));
     if (pass.is_quiet) return results;
     const Exprs bad = any_results(id);
-    level.choices.push_back(logic_.either(fails, logic_.negated(passes_.is_good(id, bad))));
+    level.choices.push_back(
+        logic_.either(fails, logic_.negated(passes_.is_good(id, bad[pass.verdict]))));
     for (std::size_t i = 0; i < results.size(); ++i)
       results[i] = logic_.choose(made.is_good, results[i], bad[i]);
     return results;
@@ -207,12 +209,11 @@ std::vector<PassLevel::Call> Passes::all_calls(RecursionId pass) {
   return std::move(e.level.calls);
 }
 
-Expr Passes::is_good(RecursionId pass, const Exprs& results) const {
+Expr Passes::is_good(RecursionId pass, const Expr& verdict) const {
   const Logic& logic = measures.logic;
   if (all[pass].is_quiet) return logic.yes;
-  const bool is_number = results[0].is_int() && !logic.plan.recursions[pass].loop;
-  return is_number ? logic.at_most(*all[pass].good, results[0])
-                   : logic.same(results[0], *all[pass].good);
+  const bool is_number = verdict.is_int() && !logic.plan.recursions[pass].loop;
+  return is_number ? logic.at_most(*all[pass].good, verdict) : logic.same(verdict, *all[pass].good);
 }
 
 Expr Passes::has_no_error(const PassLevel& level) const {
@@ -222,8 +223,9 @@ Expr Passes::has_no_error(const PassLevel& level) const {
 }
 
 Expr Passes::returns_good(std::optional<RecursionId> pass, const PassLevel& level) const {
-  return measures.logic.both(has_no_error(level),
-                             pass ? is_good(*pass, level.results) : measures.logic.yes);
+  return measures.logic.both(
+      has_no_error(level),
+      pass ? is_good(*pass, level.results[all[*pass].verdict]) : measures.logic.yes);
 }
 
 Expr Passes::is_all_good(std::optional<RecursionId> pass, const PassLevel& level) const {

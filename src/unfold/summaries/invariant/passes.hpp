@@ -3,7 +3,7 @@
 // level under these guesses.
 //
 // The guess for a tree t that is not null: a call is *good* exactly if t `passes` and meets the `guard`, and its results are
-// then those that `results` says. Any other call ends in an error or, unless the pass is quiet, has a bad first result.
+// then those that `results` says. Any other call ends in an error or, unless the pass is quiet, has a bad verdict.
 #pragma once
 
 #include "invariant/evaluator.hpp"
@@ -23,7 +23,8 @@ struct Pass {
   Exprs arguments{};  // formals; the root is that of the level
   std::vector<Input> inputs{};
   bool is_quiet = true;
-  std::optional<Expr> good{};  // the good first result, or the least one of a number
+  std::size_t verdict = 0;     // the result that is good or bad: the first, or the flag of a loop
+  std::optional<Expr> good{};  // the good verdict, or the least one of a number
   std::size_t passes = 0;      // its key
   Exprs guard{};               // about `own` and the inputs
   Exprs results{};             // the same
@@ -60,7 +61,7 @@ class Passes {
   /// Returns the calls of a level, also those on children that are null.
   std::vector<PassLevel::Call> all_calls(RecursionId pass);
 
-  [[nodiscard]] Expr is_good(RecursionId pass, const Exprs& results) const;
+  [[nodiscard]] Expr is_good(RecursionId pass, const Expr& verdict) const;
   [[nodiscard]] Expr has_no_error(const PassLevel& level) const;
   /// States that the level has no error, and that its result is good.
   [[nodiscard]] Expr returns_good(std::optional<RecursionId> pass, const PassLevel& level) const;

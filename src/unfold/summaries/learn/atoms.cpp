@@ -174,11 +174,24 @@ class AtomFinder::Collection {
   }
 
   void add_references() {
-    for (std::size_t i = 0; i < loose_references_.size(); ++i)
+    for (const Expr& reference : loose_references_)
       for (const Exprs* others : {&parents_, &nodes_})
-        for (const Expr& other : *others) keep(loose_references_[i] == other);
+        for (const Expr& other : *others) keep(reference == other);
     for (std::size_t i = 0; i < parents_.size(); ++i)
       for (std::size_t j = 0; j < i; ++j) keep(parents_[i] == parents_[j]);
+  }
+
+  void compare(const Number& a, const Number& b) {
+    keep(a.value <= b.value);
+    keep(logic_.at_most(b.value, a.value));
+    if (!finder_.dimensions_.is_computed(a.dimension)) {
+      if (!m_.sought.empty()) keep(a.value == b.value);
+      return;
+    }
+    for (int gap = 1; gap <= (language_.with_children ? 2 : 1); ++gap) {
+      keep(a.value <= b.value + gap);
+      keep(b.value <= a.value + gap);
+    }
   }
 
   void add_differences() {
@@ -186,19 +199,9 @@ class AtomFinder::Collection {
       for (std::size_t i = 0; i < numbers_.size(); ++i)
         for (std::size_t j = i + 1; j < numbers_.size(); ++j) {
           const Number &a = numbers_[i], &b = numbers_[j];
-          if (a.dimension != b.dimension ||
-              (a.is_of_child ? 1 : 0) + (b.is_of_child ? 1 : 0) != children)
-            continue;
-          keep(a.value <= b.value);
-          keep(logic_.at_most(b.value, a.value));
-          if (!finder_.dimensions_.is_computed(a.dimension)) {
-            if (!m_.sought.empty()) keep(a.value == b.value);
-            continue;
-          }
-          for (int gap = 1; gap <= (language_.with_children ? 2 : 1); ++gap) {
-            keep(a.value <= b.value + gap);
-            keep(b.value <= a.value + gap);
-          }
+          if (a.dimension == b.dimension &&
+              (a.is_of_child ? 1 : 0) + (b.is_of_child ? 1 : 0) == children)
+            compare(a, b);
         }
   }
 

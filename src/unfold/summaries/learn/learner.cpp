@@ -219,6 +219,7 @@ class Learner {
   std::optional<Clause::Obligation> learn_from(std::size_t c, const z3::model& model) {
     const Clause& clause = clauses_[c];
     std::vector<Point> points;
+    points.reserve(clause.uses.size());
     for (std::size_t u = 0; u < clause.uses.size(); ++u)
       points.push_back(states_[c].instances[u].point_in(model));
     for (std::size_t width = 0; width <= width_; ++width)

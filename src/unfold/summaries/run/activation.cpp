@@ -213,7 +213,7 @@ void Activation::fail(const Site& site, const Expr& guard) {
   if (subject_.keeps && whole_) require_invariant("the invariant may not hold after the throw");
   if (subject_.keeps && !whole_)
     path_.fail_if(logic_.truth(has_written_), "a recursion may throw after a write");
-  path_.end();
+  Path::end();
 }
 
 }  // namespace heapsum::unfold::trees

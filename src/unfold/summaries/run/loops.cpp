@@ -190,7 +190,7 @@ void Activation::repeat_loop(const Iteration& iteration, const Exprs& arguments)
   path_.require(with_flags(iteration, rank, arguments) < iteration.rank, "the loop may not end");
   places.insert(places.begin(), iteration.fixed.begin(), iteration.fixed.end());
   path_.show(use_of(iteration.id, Predicate::Kind::before, places));
-  path_.end();
+  Path::end();
 }
 
 }  // namespace heapsum::unfold::trees

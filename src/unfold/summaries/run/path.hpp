@@ -36,7 +36,7 @@ class Path {
     fail_if(logic_.negated(condition), std::move(what));
   }
   void show(Use head) { end_clause(std::move(head)); }
-  [[noreturn]] void end();
+  [[noreturn]] static void end();
 
   /// The place of the obligations that follow.
   std::optional<syntax::ExprId> at{};
