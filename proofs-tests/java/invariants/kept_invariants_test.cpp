@@ -119,6 +119,38 @@ TEST_F(KeptInJava, AThrowIsExcusedOnlyIfItRefusesTheCall) {
                    "AssertionError"));
 }
 
+TEST_F(KeptInJava, ARefusalDoesNotExcuseAnotherCallerOfItsThrow) {
+  const auto refusing = [&](const std::string& test) {
+    return of(fmt::format("static void refuse() {{ throw new IllegalStateException(); }} "
+                          "public void m(int n) {{ if (n < 0) refuse(); if ({}) refuse(); }}",
+                          test),
+              "--entry m --k 3 --induction 2");
+  };
+  EXPECT_TRUE(ends(refusing("size == 2"), 10, "error: uncaught exception"));
+  EXPECT_TRUE(ends(refusing("size == 40"), 5, "warning: uncaught exception"));
+}
+
+TEST_F(KeptInJava, NoProofRestsOnABoxThatHidesAnOverflow) {
+  const auto boxing = [&](const std::string& sum) {
+    return of(fmt::format("Integer memo; public void m(int n) {{ for (Link at = first; at != "
+                          "null;) at = at.next; "
+                          "if (size > 9) {{ memo = {}; if (memo < n) size = 0; }} }}",
+                          sum),
+              "--entry m --k 2 --invariant unfold --second-opinion off");
+  };
+  EXPECT_TRUE(ends(boxing("n"), 0, "proved for trees of every size"));
+  EXPECT_TRUE(ends(boxing("n + 1"), 5, "not proved for every size"));
+}
+
+TEST_F(KeptInJava, NoProofSkipsTheCodeThatAnExceptionsConstructorCallsBack) {
+  const ToolRun run = of(
+      R"(static final class Cause extends RuntimeException { Chain of; Cause(Chain of) { this.of = of; }
+    @Override public String toString() { if (of.size > 9) of.size = 0; return ""; } }
+  public void m(int n) { if (n < 0) throw new IllegalStateException(new Cause(this)); })",
+      "--entry m --k 2 --invariant unfold --second-opinion off");
+  EXPECT_TRUE(ends(run, 5, "not proved for every size"));
+}
+
 TEST_F(KeptInJava, TheInvariantMustHoldAfterAnExcusedThrow) {
   EXPECT_TRUE(ends(of("public void m(int n) { size++; if (n < 0) throw new "
                       "IllegalArgumentException(); size--; }"),

@@ -129,8 +129,11 @@ class Confirmer {
   void add(const Ledger::Origin& origin, report::Defect confirmed) {
     all_.failing.insert(origin.first.value_or(origin.site));
     verdict::Confirmed& failure = all_.confirmed.emplace_back();
-    if (!origin.first) failure.expression = obligation_at(origin.site);
-    failure.instruction = instruction_of(confirmed);
+    // Without an obligation it completes no proof, which could hide a call that is no refusal.
+    if (!shared_refusals_.contains(origin.site)) {
+      if (!origin.first) failure.expression = obligation_at(origin.site);
+      failure.instruction = instruction_of(confirmed);
+    }
     failure.defect = std::move(confirmed);
   }
 
@@ -183,8 +186,11 @@ class Confirmer {
                       const Config& path) {
     d.kept.needs_inner_fields = needs_inner_fields(program_, input, path.steps + kMoreSteps);
     if (site.kind != OutcomeKind::exception || is_error_class(program_, path.outcome().of)) return;
-    d.kept.refusal = refusal_in(program_, input, path.steps + kMoreSteps,
-                                [&] { return explored_.kept.inputs_of_throw(desk_, site.where); });
+    const Refusal refusal = refusal_in(program_, input, path.steps + kMoreSteps, [&] {
+      return explored_.kept.inputs_of_throw(desk_, site.where);
+    });
+    d.kept.refusal = refusal.reason;
+    if (refusal.is_shared) shared_refusals_.insert(site);
   }
 
   /// The assertion has failed after an exception, which is a defect too. A run without the assertion has it.
@@ -497,7 +503,8 @@ class Confirmer {
   task::Desk& desk_;
   const Java& java_;
   Defects all_{};
-  std::set<syntax::ExprId> overflowing_{};          // the calls that begin a confirmed overflow
+  std::set<syntax::ExprId> overflowing_{};  // the calls that begin a confirmed overflow
+  std::set<Site> shared_refusals_;
   bool is_rethrown_ = false;                        // the paths that are being confirmed
   bool has_hung_ = false, has_moved_keys_ = false;  // the last replay in Java
 };

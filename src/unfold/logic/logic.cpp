@@ -120,7 +120,8 @@ Expr Logic::choose(const Expr& condition, const Expr& a, const Expr& b) const {
 bool Logic::is_like_literal(const Expr& e) const {
   if (e.is_numeral() || signs_.contains(e)) return true;
   return kind_of(e) == Z3_OP_ITE &&
-         (e.arg(1).is_numeral() || signs_.contains(e.arg(1)) || signs_.contains(e.arg(2)));
+         (e.arg(1).is_numeral() || signs_.contains(e.arg(1)) || signs_.contains(e.arg(2)) ||
+          (e.arg(2).is_numeral() && is_like_literal(e.arg(1))));
 }
 
 Expr Logic::same(const Expr& a, const Expr& b) const {

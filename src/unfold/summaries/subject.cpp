@@ -66,11 +66,14 @@ bool only_builds(const Subject& s, ExprId e, bool is_in_constructor) {
     const bool is_on_new = call->of_class ||
                            is_one_of<New, Let, Invoke>(program[call->object].node) ||
                            (is_in_constructor && is_this(call->object));
+    const std::set<MethodId> callees = s.code_of({m.body}).methods;
+    // A constructor of a library may call the program back, as for the text of a cause.
+    const auto is_library = [&](MethodId callee) { return program[callee].is_library; };
     const bool builds_exception =
         m.role == Method::Role::constructor && program.throwable &&
         is_subclass(program, m.owner, *program.throwable) &&
-        (m.is_library ||
-         (!s.code_of({m.body}).methods.contains(call->target) && only_builds(s, m.body, true)));
+        (m.is_library ? std::ranges::all_of(callees, is_library)
+                      : !callees.contains(call->target) && only_builds(s, m.body, true));
     is_plain = is_on_new && (builds_exception || roles.printers.contains(call->target) ||
                              roles.boxers.contains(call->target));
   }

@@ -227,14 +227,17 @@ bool are_all_empty(const Program& program, const std::vector<ExprId>& tests, con
   });
 }
 
-}  // namespace
+using Stack = std::vector<explore::Active>;
 
-std::string refusal_in(const Program& program, const InputHeap& input, std::uint64_t most_steps,
-                       const AllInputs& all) {
-  std::vector<explore::Active> stack = explore::calls_at_error(program, input, most_steps);
+Stack stack_at_throw(const Program& program, const InputHeap& input, std::uint64_t most_steps) {
+  Stack stack = explore::calls_at_error(program, input, most_steps);
   std::erase_if(stack, [&](const explore::Active& a) {
     return program[a.in].role == syntax::Method::Role::wrapper;
   });
+  return stack;
+}
+
+std::string reason_of(const Program& program, const Stack& stack, const AllInputs& all) {
   if (stack.empty()) return {};
   std::set<LocalSlot> from_arguments;
   for (std::size_t i = 1; i <= program[stack.back().in].parameters.size(); ++i)
@@ -252,6 +255,34 @@ std::string refusal_in(const Program& program, const InputHeap& input, std::uint
   }
   if (reads_argument) return "its test reads an argument";
   return are_all_empty(program, tests, all) ? kOnlyWhenEmpty : "";
+}
+
+/// Some method on the way to the throw has another call, apart from its own.
+bool has_other_callers(const Program& program, const Stack& stack) {
+  std::set<syntax::MethodId> methods =
+      syntax::reached_methods(program, program[stack.back().in].body);
+  methods.insert(stack.back().in);
+  std::map<syntax::MethodId, std::size_t> calls{{stack.back().in, 1}};
+  for (const syntax::MethodId caller : methods)
+    for (const ExprId e : syntax::subexpressions(program, program[caller].body))
+      if (const auto* call = std::get_if<syntax::Invoke>(&program[e].node))
+        for (const syntax::MethodId callee : syntax::targets_of(program, *call))
+          if (callee != caller) ++calls[callee];
+  return std::ranges::any_of(stack, [&](const explore::Active& a) { return calls[a.in] > 1; });
+}
+
+}  // namespace
+
+Refusal refusal_in(const Program& program, const InputHeap& input, std::uint64_t most_steps,
+                   const AllInputs& all) {
+  const Stack stack = stack_at_throw(program, input, most_steps);
+  const std::string reason = reason_of(program, stack, all);
+  if (reason.empty() || !has_other_callers(program, stack)) return {reason};
+  const auto inputs = all();
+  const auto is_refused = [&](const InputHeap& other) {
+    return !reason_of(program, stack_at_throw(program, other, most_steps), all).empty();
+  };
+  return inputs && std::ranges::all_of(*inputs, is_refused) ? Refusal{reason, true} : Refusal{};
 }
 
 std::size_t nodes_in(const Program& program, const InputHeap& input) {

@@ -17,9 +17,15 @@ inline constexpr const char* kOnlyWhenEmpty = "it occurs only on an empty struct
 /// Returns the inputs of all paths that end at the throw; nothing if one of them is not known.
 using AllInputs = std::function<std::optional<std::vector<semantics::InputHeap>>()>;
 
-/// `input` makes the entry throw. Returns the reason why that is a refusal, or an empty string.
-std::string refusal_in(const syntax::Program& program, const semantics::InputHeap& input,
-                       std::uint64_t most_steps, const AllInputs& all);
+struct Refusal {
+  std::string reason{};  // empty: the throw is none
+  bool is_shared =
+      false;  // other calls lead to the throw too, so the reason covers only the paths that were seen
+};
+
+/// Requires: `input` makes the entry throw.
+Refusal refusal_in(const syntax::Program& program, const semantics::InputHeap& input,
+                   std::uint64_t most_steps, const AllInputs& all);
 
 /// Counts the objects of linked classes.
 std::size_t nodes_in(const syntax::Program& program, const semantics::InputHeap& input);

@@ -131,7 +131,8 @@ Expr Activation::stored(const Expr& value, syntax::Type type) {
     return leaf;
   }
   const Expr box = path_.fresh(leaf);
-  path_.define(logic_.all({box != logic_.null, logic_.tag_of(box) == logic_.tag_of(leaf),
+  // After an overflow, the number does not fit the box.
+  path_.assume(logic_.all({box != logic_.null, logic_.tag_of(box) == logic_.tag_of(leaf),
                            logic_.content(*holding, box) == leaf.arg(0)}));
   return box;
 }
