@@ -47,7 +47,8 @@ void refuse_other_code(const Subject& s, ExprId e, ExprId call) {
 
 /// The evaluator skips the operand of a throw. So it may only build an exception and its message, from variables and from fields
 /// of the receiver.
-bool only_builds(const Subject& s, ExprId e, bool is_in_constructor) {
+/// `made` is the variable that holds the new object.
+bool only_builds(const Subject& s, ExprId e, std::string_view made) {
   using namespace syntax;
   const Program& program = s.program;
   const Roles& roles = s.task.plan.roles;
@@ -59,13 +60,14 @@ bool only_builds(const Subject& s, ExprId e, bool is_in_constructor) {
   bool is_plain =
       is_one_of<syntax::Variable, Null, Boolean, Integer, Text, New, Begin, Let, Convert>(node);
   if (const auto* read = std::get_if<ReadField>(&node)) is_plain = is_this(read->object);
-  if (const auto* write = std::get_if<WriteField>(&node))
-    is_plain = write->variable == "new!" || (is_in_constructor && write->variable == "this");
+  if (const auto* write = std::get_if<WriteField>(&node)) is_plain = write->variable == made;
+  if (const auto* let = std::get_if<Let>(&node))
+    return is_one_of<New>(program[let->value].node) && only_builds(s, let->body, let->variable);
   if (const auto* call = std::get_if<Invoke>(&node)) {
     const Method& m = program[call->target];
     const bool is_on_new = call->of_class ||
                            is_one_of<New, Let, Invoke>(program[call->object].node) ||
-                           (is_in_constructor && is_this(call->object));
+                           (made == "this" && is_this(call->object));
     const std::set<MethodId> callees = s.code_of({m.body}).methods;
     // A constructor of a library may call the program back, as for the text of a cause.
     const auto is_library = [&](MethodId callee) { return program[callee].is_library; };
@@ -73,19 +75,18 @@ bool only_builds(const Subject& s, ExprId e, bool is_in_constructor) {
         m.role == Method::Role::constructor && program.throwable &&
         is_subclass(program, m.owner, *program.throwable) &&
         (m.is_library ? std::ranges::all_of(callees, is_library)
-                      : !callees.contains(call->target) && only_builds(s, m.body, true));
+                      : !callees.contains(call->target) && only_builds(s, m.body, "this"));
     is_plain = is_on_new && (builds_exception || roles.printers.contains(call->target) ||
                              roles.boxers.contains(call->target));
   }
-  return is_plain && std::ranges::all_of(children(node), [&](ExprId part) {
-           return only_builds(s, part, is_in_constructor);
-         });
+  return is_plain && std::ranges::all_of(children(node),
+                                         [&](ExprId part) { return only_builds(s, part, made); });
 }
 
 bool only_builds_exception(const Subject& s, ExprId at) {
   const ExprId operand = std::get<syntax::Throw>(s.program[at].node).value;
   return is_one_of<syntax::New, syntax::Invoke>(s.program[operand].node) &&
-         only_builds(s, operand, false);
+         only_builds(s, operand, "");
 }
 
 bool is_same_recursion(const Recursion& a, const Recursion& b) {

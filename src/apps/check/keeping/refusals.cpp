@@ -32,8 +32,7 @@ class MethodTests {
     for (std::size_t known = ~std::size_t{0};
          std::exchange(known, from_arguments_.size()) != from_arguments_.size();)
       for (const ExprId e : code_)
-        if (const auto stored = stored_by(e);
-            stored && !is_temporary(e) && reads_argument(stored->second))
+        if (const auto stored = stored_by(e); stored && reads_argument(stored->second))
           from_arguments_.insert(stored->first);
   }
 
@@ -80,12 +79,6 @@ class MethodTests {
     if (const auto* let = std::get_if<syntax::Let>(&program_[e].node))
       return {{let->slot, let->value}};
     return std::nullopt;
-  }
-
-  /// Lowering uses such a variable for one statement after the other.
-  [[nodiscard]] bool is_temporary(ExprId store) const {
-    const auto* assign = std::get_if<syntax::Assign>(&program_[store].node);
-    return assign != nullptr && assign->variable.starts_with("t!");
   }
 
   [[nodiscard]] bool is_class_name(ExprId e) const {
