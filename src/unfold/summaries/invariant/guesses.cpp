@@ -334,7 +334,7 @@ class Guesser {
                subject_.proves(replaced(logic_, terms[0], {inputs[i]}, {value}), terms[0]);
       });
       if (widest == values.end())
-        refuse(fmt::format("an argument of {} is no bound, flag or parent", name_of(id)),
+        refuse(fmt::format("an argument of {} is not a bound, a flag or a parent", name_of(id)),
                start_of(logic_.program, recursion(id)));
       put(inputs[i], *widest);
     }

@@ -170,7 +170,7 @@ void Activation::write(const syntax::WriteField& e, const Expr& holder, const Ex
   if (!is_measured && forest_.cell_at(whole_ ? whole_->named(node) : node) == nullptr &&
       !parameters_.contains(node) && !(whole_ && whole_->is_above(whole_->named(node))))
     path_.fail_if(logic_.yes,
-                  fmt::format("{} may be written in an object that is no node of the tree",
+                  fmt::format("{} may be written in an object that is not a node of the tree",
                               subject_.shown_name(f)));
   if (whole_ && whole_->has_context() && is_measured && forest_.cell_at(node) != nullptr &&
       !forest_.is_owned(node))
