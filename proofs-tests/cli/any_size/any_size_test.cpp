@@ -21,8 +21,8 @@ const std::string kCut =
 
 ToolRun check(const std::string& methods, Words options) {
   const ScratchFile file(tree_with(methods));
-  options.insert(options.begin(),
-                 {"check", file.name(), "--assume-method", "valid", "--timeout", "0"});
+  options.insert(options.begin(), {"check", file.name(), "--entry", "test", "--assume-method",
+                                   "valid", "--timeout", "0"});
   return heapsum(options);
 }
 
@@ -38,8 +38,8 @@ TEST(AnySize, TheProofGivesSafeUnderEveryStrategyWhichTheLineStillNames) {
 TEST(AnySize, KeepsNeedsNoFurtherOptionAndThreadsChangeNoByte) {
   const ScratchFile file(tree_with(kOrdered + kCut));
   const auto on = [&](const char* threads) {
-    return heapsum(
-        {"check", file.name(), "--assume-method", "valid", "--keeps", "-v", "-j", threads});
+    return heapsum({"check", file.name(), "--entry", "test", "--assume-method", "valid", "--keeps",
+                    "-v", "-j", threads});
   };
   const ToolRun run = on("1");
   EXPECT_TRUE(is_proved(run));

@@ -230,7 +230,7 @@ TEST(UnfoldRecheck, AnErrorOnTheChangedHeapIsAFailureAtItsOwnLocation) {
           on_two("(l $ item := null)"),
       {"--k", "3"});
   EXPECT_EQ(run.exit_code, 10);
-  EXPECT_TRUE(says(run, "null dereference: ((n $ item) $ weight)")) << run.out;
+  EXPECT_TRUE(says(run, ":9:46: ((n $ item) $ weight) fails on n3")) << run.out;
 }
 
 TEST(UnfoldReopen, AWrongRotationBreaksTheOrder) {
