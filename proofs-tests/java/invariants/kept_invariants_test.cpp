@@ -122,7 +122,7 @@ TEST_F(KeptInJava, AThrowIsExcusedOnlyIfItRefusesTheCall) {
 TEST_F(KeptInJava, ARefusalDoesNotExcuseAnotherCallerOfItsThrow) {
   const auto refusing = [&](const std::string& test) {
     return of(fmt::format("static void refuse() {{ throw new IllegalStateException(); }} "
-                          "public void m(int n) {{ if (n < 0) refuse(); if ({}) refuse(); }}",
+                          "public void m(int n) {{ if (n < 0) refuse();\n if ({}) refuse(); }}",
                           test),
               "--entry m --k 3 --induction 2");
   };

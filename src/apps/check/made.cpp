@@ -150,10 +150,13 @@ class Makers {
   }
 
   static void take_calls(Defect& d, const std::vector<Defect>& found) {
-    for (const Defect& by_calls : found)
+    for (const Defect& by_calls : found) {
+      if (!d.made_by.empty() || !is_reached_by(d, by_calls)) continue;
       // The assertion at the end of the calls needs a name for its object.
-      if (d.made_by.empty() && is_reached_by(d, by_calls))
-        d.made_by = d.kept.breakage ? by_calls.scenario.statements : by_calls.made_by;
+      d.made_by = d.kept.breakage ? by_calls.scenario.statements : by_calls.made_by;
+      for (std::string& call : d.made_by)
+        if (call.ends_with(';')) call.pop_back();
+    }
   }
 
   const programs::Targets& targets_;
