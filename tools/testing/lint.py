@@ -101,7 +101,11 @@ def tidy_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
         return []
     units = build_units(build)
     chosen: dict[int, Unit] = {}
+    # A unit can have only one main.
+    programs = [file for file in files if file.is_relative_to(ROOT / "proofs-tests") and "\nint main(" in file.read_text()][1:]
     for file in files:
+        if file in programs:
+            continue
         unit = nearest(units, file)
         group = chosen.setdefault(0 if file.is_relative_to(ROOT / "proofs-tests") else id(unit), Unit([]))
         group.flags = list(dict.fromkeys(group.flags + unit.flags))
@@ -111,6 +115,7 @@ def tidy_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
     commands = []
     old_headers = sorted({ROOT / name for name in git("ls-files", "-z", "*.hpp")} - set(new_files()))
     tests = [chosen.pop(0)] if 0 in chosen else []
+    tests += [Unit(nearest(units, file).flags, [file]) for file in programs]
     for number, unit in enumerate(tests + joined(list(chosen.values()))):
         source = folder / f"unit_{number}.cpp"
         source.write_text("".join(f'#include "{file}"\n' for file in unit.files))
