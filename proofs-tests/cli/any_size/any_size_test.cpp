@@ -89,6 +89,8 @@ TEST(AnySize, TheBalancedTreesOfTheBenchmarksAreProved) {
   const std::string folder = "proofs-tests/bench/unfolding/keeps/";
   EXPECT_TRUE(is_proved(by_proof_alone(folder + "avl.javalite", "delete")));
   EXPECT_TRUE(is_proved(by_proof_alone(folder + "weight-balanced.javalite", "insert")));
+  EXPECT_TRUE(is_proved(
+      by_proof_alone(folder + "AvlSet.java", "insert", "valid", {"--elements", "lawful"})));
   const ToolRun java = by_proof_alone(folder + "LeftLeaning.java", "insert");
   EXPECT_TRUE(is_proved(java));
   EXPECT_TRUE(says(java, "shallow-recursion: ")) << java.out;

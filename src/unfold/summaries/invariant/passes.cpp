@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/syntax/reach.hpp>
+
 namespace heapsum::unfold::trees {
 
 /// Gives each read of a level its formal, and each call its guess.
@@ -38,15 +40,35 @@ class Passes::Evaluation {
     const bool is_of_tree = subject_.is_of_node(f) || subject_.is_of_holder(f);
     if (!f.is_ghost && subject_.is_of_node(f))
       if (const auto value = read_node(f, holder)) return *value;
-    if (f.is_ghost ? subject_.is_written(f) && may_change(holder) : is_of_tree)
+    if (f.is_ghost ? subject_.is_written(f) && may_change(f, holder) : is_of_tree)
       refuse(fmt::format(
           "the invariant reads {} of an object that is neither a node below nor a bound",
           subject_.shown_name(f)));
     return logic_.content(f, holder);
   }
 
-  /// By its declared type, the object may be one that the method writes.
-  [[nodiscard]] bool may_change(const Expr& object) const {
+  /// Lowering marks each new object at once, as in `(var C x := (new C) in (begin (x $ f := true) x))`.
+  [[nodiscard]] bool only_marks_new_objects(const Field& f) const {
+    const syntax::Program& program = subject_.program;
+    std::set<syntax::ExprId> others = subject_.code.parts;
+    for (const syntax::ExprId e : subject_.code.parts) {
+      const auto* let = std::get_if<syntax::Let>(&program[e].node);
+      const auto* steps =
+          let != nullptr ? std::get_if<syntax::Begin>(&program[let->body].node) : nullptr;
+      if (steps == nullptr || steps->body.empty() ||
+          !std::holds_alternative<syntax::New>(program[let->value].node))
+        continue;
+      const auto* mark = std::get_if<syntax::WriteField>(&program[steps->body[0]].node);
+      if (mark != nullptr && !mark->of_class && mark->object == let->slot &&
+          std::holds_alternative<syntax::Boolean>(program[mark->value].node))
+        others.erase(steps->body[0]);
+    }
+    return !syntax::field_use(program, {others.begin(), others.end()})
+                .writes.contains(subject_.plain_name(f));
+  }
+
+  /// By its declared type, the object may be one in which the method writes the field. A new node is kept under no other type.
+  [[nodiscard]] bool may_change(const Field& f, const Expr& object) const {
     std::optional<syntax::Type> type;
     for (std::size_t k = 0; k < m_.keys.size(); ++k)
       if (is(object, m_.own[k]) ||
@@ -55,6 +77,7 @@ class Passes::Evaluation {
     for (const Pass& pass : passes_.all)
       for (const Pass::Input& input : pass.inputs)
         if (is(object, input.variable)) type = input.type;
+    if (type && !subject_.is_node(*type) && only_marks_new_objects(f)) return false;
     return !type || std::ranges::any_of(subject_.changing_classes(), [&](syntax::ClassId of) {
       return syntax::is_subclass(subject_.program, of, type->of);
     });
