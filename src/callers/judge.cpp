@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include <heapsum/callers/arguments.hpp>
 #include <heapsum/callers/protocol.hpp>
 #include <heapsum/callers/structures.hpp>
 
@@ -156,7 +157,10 @@ std::optional<Breach> breach(Api& api, const Calls& calls, const Caller& caller)
   if (caller.rules.contains(Rule::nodes) && !caller.structure.empty())
     parts = {caller.structure, nodes_of(api, caller.structure),
              nodes_allocated_by(api, caller.structure)};
+  const auto foreign =
+      caller.rules.contains(Rule::handles) ? foreign_handle_in(api, calls) : std::nullopt;
   for (std::size_t n = 0; n < calls.size(); ++n) {
+    if (foreign == n) return Breach{Rule::handles, n};
     if (const auto rule = iterators.breach_by(n)) return Breach{*rule, n};
     if (parts.is_broken_by(api, calls[n])) return Breach{Rule::nodes, n};
     if (caller.rules.contains(Rule::null) && passes_forbidden_null(api, calls[n]))

@@ -76,7 +76,12 @@ class Collector {
   void meet_types_in(std::string_view signature) {
     classfile::Signatures text(signature);
     std::deque<classfile::GenericType> types;
-    for (auto& [name, bound] : text.variables()) types.push_back(std::move(bound));
+    text.variables();
+    // A colon stands before each bound of a variable, and nowhere else.
+    for (std::size_t at = 1; at < signature.size(); ++at)
+      if (signature[at - 1] == ':' && signature[at] != ':')
+        if (auto bound = classfile::Signatures(signature.substr(at)).next())
+          types.push_back(*std::move(bound));
     for (const char before : {'(', ')'}) {
       text.skip(before);
       while (auto type = text.next()) types.push_back(*std::move(type));
@@ -164,6 +169,24 @@ class Collector {
     for (const ClassFile* owner : owners)
       if (std::set<std::string> more = statics_of(*owner, type); !more.empty())
         all_.producers[type].merge(more);
+    if (type == class_) add_instance_factories();
+  }
+
+  /// An object of another class may be the only public way to the class. A builder in its own file comes from its static members.
+  void add_instance_factories() {
+    const std::vector<Producer>& all = api_.open_producers(class_, package_);
+    const auto is_public_factory = [&](const Producer& p) {
+      return p.method != nullptr && p.method->flags.is_public() && p.yields == class_;
+    };
+    if (std::ranges::any_of(
+            all, [&](const Producer& p) { return is_public_factory(p) && !p.needs_receiver(); }))
+      return;
+    for (const Producer& p : all)
+      if (is_public_factory(p) && is_usable(*p.owner, *p.owner, *p.method) &&
+          classfile::top_level(std::string(p.owner->name)) != classfile::top_level(class_)) {
+        meet(p.owner->name);
+        all_.producers[class_].insert(taken(*p.owner, *p.method));
+      }
   }
 
   Api& api_;

@@ -46,7 +46,10 @@ std::vector<Write> writes_behind(callers::Api& api, const std::string& of_class)
   std::vector<Write> all;
   for (const classfile::MethodPlace& m : api.calls().reached(methods, how).found) {
     std::size_t number = 0;
-    for (const auto& [at, f] : own_effects(api.calls(), {m}).writes)
+    const analysis::Effects own = own_effects(api.calls(), {m});
+    if (!own.element_stores.empty() && !m.method->name.starts_with('<'))
+      all.push_back({goal_at(m) + "#wa"});
+    for (const auto& [at, f] : own.writes)
       if (!f.field->flags.is_static() && !m.method->name.starts_with('<') &&
           !at.field().owner.name.starts_with("java/"))
         all.push_back({fmt::format("{}#w{}", goal_at(m), number++),

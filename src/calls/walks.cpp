@@ -15,7 +15,8 @@ namespace {
 
 constexpr std::size_t kMostWalkedClasses = 3;
 
-/// Earlier calls can matter: the class has fields, or its methods take objects of the program.
+/// Earlier calls can matter: the class has fields, its methods take objects of the program, or it is the factory of a hidden
+/// class that has fields.
 bool has_history(callers::Api& api, const classfile::ClassFile& c) {
   const auto has_state = [&](const classfile::Klass* k) {
     return k->file != nullptr &&
@@ -29,8 +30,16 @@ bool has_history(callers::Api& api, const classfile::ClassFile& c) {
       return api.calls().is_own(type.class_name);
     });
   };
+  const auto builds_hidden = [&](const classfile::Method& m) {
+    const std::string type(m.type->returns ? m.type->returns->class_name : "");
+    return m.flags.is_static() && m.flags.is_public() && api.calls().is_own(type) &&
+           std::ranges::any_of(api.calls().subtypes(type), [&](const classfile::Klass* k) {
+             return has_state(k) && k->name != type && !callers::is_public(*k->file);
+           });
+  };
   return std::ranges::any_of(api.hierarchy().above_of(std::string(c.name)), has_state) ||
-         std::ranges::any_of(c.methods, takes_objects);
+         std::ranges::any_of(c.methods, takes_objects) ||
+         std::ranges::any_of(c.methods, builds_hidden);
 }
 
 /// Returns the superclasses in the project or the package of the class, with their nested classes.
@@ -53,9 +62,15 @@ std::vector<std::string> walked_classes(callers::Api& api, const std::string& to
       return (m.flags.is_static() || (m.name == "<init>" && !c.flags.is_abstract())) &&
              m.name != "main" && !m.flags.is_protected() && api.is_open(c, m, package);
     };
+    const auto is_factory = [&](const callers::Producer& p) {
+      return p.method != nullptr && p.method->flags.is_public() && p.yields == c.name &&
+             classfile::top_level(std::string(p.owner->name)) != top_level;
+    };
     if (all.size() < kMostWalkedClasses && !classfile::is_of_the_runtime(c.name) &&
         !c.flags.is_enum() && std::ranges::count(all, c.name) == 0 &&
-        std::ranges::any_of(c.methods, starts_walk) && has_history(api, c))
+        (std::ranges::any_of(c.methods, starts_walk) ||
+         std::ranges::any_of(api.open_producers(std::string(c.name), package), is_factory)) &&
+        has_history(api, c))
       all.emplace_back(c.name);
   };
   const std::vector<const classfile::ClassFile*> nest = api.nest(top_level);

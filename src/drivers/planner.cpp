@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/callers/arguments.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/jml/weave.hpp>
 
@@ -50,11 +51,27 @@ const FieldUse& Planner::use_of_entry() {
   return none;
 }
 
+/// Only `scan` keeps the rule. Its laws choose their own calls.
+bool Planner::needs_own_handle(const Member& callee, const Object& on, const ValueType& type) {
+  if (wish_.is_test || wish_.is_careful || wish_.law || api_.access() == Access::package ||
+      on.value.code.empty() || callee.method->flags.is_static() || type.is_primitive)
+    return false;
+  const std::string method = fmt::format("{}{}", callee.method->name, callee.method->descriptor);
+  return (callers::is_handle(api_, on.type, type.name) &&
+          !callers::reads_owner(api_, on.type, method, type.name)) ||
+         std::ranges::any_of(type.arguments, [&](const ValueType& element) {
+           return needs_own_handle(callee, on, element);
+         });
+}
+
 Planner::Value Planner::call(const Member& callee, const Object& on, Effort effort) {
   std::vector<Expression> arguments;
   const TypeBindings bindings = bindings_in(api_, {on.type}, *callee.owner);
   for (const ValueType& type : parameter_types(*callee.owner, *callee.method, bindings)) {
+    const std::optional<Object> outer = keeper_;
+    if (needs_own_handle(callee, on, type)) keeper_ = on;
     Value given = argument(callee, arguments.size(), instantiated(type), effort);
+    keeper_ = outer;
     if (!given) {
       lacking_ = written(type);
       return {};

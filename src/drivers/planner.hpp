@@ -51,6 +51,8 @@ class Planner {
   };
 
   [[nodiscard]] bool is_sampled() const { return wish_.seed != 0; }
+  /// A value of the type has handles that the callee may get only from this instance (callers/arguments.hpp).
+  bool needs_own_handle(const Member& callee, const Object& on, const ValueType& type);
   /// The arguments at this depth are those of a tested call.
   [[nodiscard]] bool is_tested(Effort effort) const { return wish_.is_test && effort.depth == 0; }
   /// The first sample keeps the order. Unlike std::shuffle, this is the same with every C++ library.
@@ -186,8 +188,9 @@ class Planner {
   std::map<const classfile::ClassFile*, std::vector<const classfile::FieldRef*>> compared_{};
   std::map<std::string, std::set<std::string>> unbuilt_{};
   ScriptBuilder builder_{};
-  std::vector<Object> around_{};  // the objects that are being changed, the outermost first
-  ValueType wanted_{};            // of the innermost object of the program that is being built
+  std::vector<Object> around_{};    // the objects that are being changed, the outermost first
+  std::optional<Object> keeper_{};  // the instance that has to return the handle being built
+  ValueType wanted_{};              // of the innermost object of the program that is being built
   std::map<std::string, std::vector<std::size_t>>
       earlier_{};            // by type: slots with the latest objects
   std::string lacking_{};    // the type of an argument that cannot be built

@@ -132,6 +132,8 @@ bool Planner::produce(const Producer& producer, std::size_t slot, Effort effort)
   } else if (!producer.needs_receiver()) {
     if (producer.owner->flags.is_enum() && producer.method->name == "valueOf") return false;
     made = call(member, {owner}, effort);
+  } else if (keeper_ && api_.hierarchy().is_below(keeper_->type, owner)) {
+    made = call(member, Object(*keeper_), effort);
   } else if (const Value on = changed_object(owner, {effort.depth, calls})) {
     if (producer.method->type->parameters.empty()) fill_builder({owner, *on}, effort);
     made = call(member, {owner, *on}, effort);

@@ -173,6 +173,7 @@ Fuzzed Fuzzer::walk(const WalkWish& wish, const cage::Patience& patience) {
   for (const std::string& part : parts_of(wish.other_class_path))
     lines += fmt::format(" {}", std::ranges::find(parts, part) - parts.begin());
   lines += wish.has_null ? "\nnull\n" : "\n";
+  lines += fmt::format("turn {}\n", wish.turn);
   if (wish.is_careful) lines += "careful\n";
   if (wish.is_careless) lines += "careless\n";
   for (const auto& [name, distance] : wish.distances)

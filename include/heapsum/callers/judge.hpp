@@ -19,7 +19,8 @@ enum class Rule : std::uint8_t {
   moves,      // next follows a true hasNext, or stands where hasNext would be true
   iterators,  // remove and set have an element, and a write ends the use of other iterators
   nodes,      // no field of the structure is written, and no node of its own is constructed
-  null        // only a @Nullable parameter gets null, or one without which no object can be built
+  null,       // only a @Nullable parameter gets null, or one without which no object can be built
+  handles     // only a method that reads its owner gets another instance's handle (arguments.hpp)
 };
 
 struct Caller {

@@ -18,7 +18,8 @@ inline constexpr std::size_t kMostTypes = 256;
 struct Members {
   /// By each type that the caller can name: the members of its objects. The class itself also has its constructors and static members.
   std::map<std::string, std::set<std::string>> of_types{};
-  /// By type: the constructors, static methods and static fields that yield it, from any file.
+  /// By type: the constructors, static methods and static fields that yield it, from any file. The class itself may need
+  /// instance methods of other classes.
   std::map<std::string, std::set<std::string>> producers{};
   bool is_cut = false;  // there are more than kMostTypes types
 };

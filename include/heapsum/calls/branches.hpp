@@ -12,7 +12,8 @@
 // first two differ in a value or in the field f, it also adds "#sn=2()" or "#sn=2(f)". These are goals too, and not branches.
 //
 // The n-th write to an instance field, outside constructors, adds "#wn", and its redirection to null "#wnr". The n-th call that may be
-// one of a setter adds "#wcn", which stands for the writes of its callee. They are not goals, but a test may show them.
+// one of a setter adds "#wcn", which stands for the writes of its callee. The n-th store into an array adds "#wan" and
+// "#wanr". They are not goals, but a test may show them.
 #pragma once
 
 #include <cstdint>
@@ -40,7 +41,7 @@ struct Branch {
 
 struct Write {
   std::string name{};
-  std::string file{}, field{};
+  std::string file{}, field{};  // empty: it stands for all stores of its method into arrays
   std::uint32_t line = 0;
 };
 

@@ -93,9 +93,9 @@ struct WalkWish {
     differences,    // to the other version; `names` are the methods that may be to blame
     other_results,  // the same, but another exception in place of the old one is none
     tests,  // `names` are the goals that are met, and "shows FAULT" for each fault that is noticed
-    failures,  // `names` are the members that may create the instance
+    failures,  // `names` are the members that may get another instance's handle
     law,       // the same for breaches of the collection law
-    checks,  // of a class that the search of states has passed; `names` are "p.Thrown p.C LINE" for what it has seen
+    checks,  // of a class that has had a search of states; `names` are "p.Thrown p.C LINE" for what it has seen
     as_before  // the walks of the last request go on
   };
 
@@ -118,6 +118,7 @@ struct WalkWish {
   std::set<std::string> invariants{};  // `checks` asserts them after each call
   bool is_careful = false;   // long walks are frequent, and a generic array gets the caller's cast
   bool is_careless = false;  // each walk for differences takes one liberty
+  std::uint32_t turn = 0;    // it chooses the seed
 };
 
 /// A shrunk walk.

@@ -188,6 +188,10 @@ class Versions {
   virtual std::map<std::string, std::set<std::string>> edited_containers() { return {}; }
   /// Sets `built` for some of those classes. Returns whether it could.
   virtual bool choose_built(const std::vector<std::string>& /*classes*/) { return false; }
+  /// Returns the names of the subjects that may run a method of `changed`.
+  [[nodiscard]] virtual std::set<std::string> callers_of(const std::string& /*method*/) const {
+    return {};
+  }
   /// Some class of either version has the field, "C.f" or "f".
   [[nodiscard]] virtual bool has_field(const std::string& name) const = 0;
 

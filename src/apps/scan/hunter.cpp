@@ -40,7 +40,10 @@ check::Attempt Hunter::attempt_for(const Search& search) const {
   attempt.how.limits = task::with_length({.k = 2}, search.length);
   attempt.is_library = [this](const std::string& name) { return !project_.has(name); };
   attempt.rules = {callers::Rule::moves};
-  if (settings_.is_careful) attempt.rules.insert({callers::Rule::iterators, callers::Rule::null});
+  if (settings_.is_careful)
+    attempt.rules.insert({callers::Rule::iterators, callers::Rule::null});
+  else
+    attempt.rules.insert(callers::Rule::handles);
   attempt.is_wanted = [this, &search](const report::Defect& d) {
     const auto at = search.input == Input::symbolic ? std::nullopt : collection_.suspect(d);
     return at && !search.known.contains(*at);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/blame/failed_runs.hpp>
+#include <heapsum/callers/arguments.hpp>
 #include <heapsum/callers/writers.hpp>
 #include <heapsum/calls/walks.hpp>
 
@@ -62,12 +63,14 @@ std::optional<jvm::WalkWish> walks_for(const Group& group, const std::string& of
       std::ranges::count(calls::walked_classes(api, of_class), of_class) == 0)
     return {};
   jvm::WalkWish wish = calls::walks_of(api, of_class, law != nullptr ? Aim::law : Aim::failures, 0);
+  callers::Members usable{std::move(wish.members), std::move(wish.producers)};
+  callers::keep_new_objects(api, of_class, usable);
+  if (usable.producers[of_class].empty()) return {};
+  wish.names = callers::moving_members(api, of_class, usable);
+  wish.members = std::move(usable.of_types);
+  wish.producers = std::move(usable.producers);
   wish.iterators = callers::iterator_table(api, wish.members, callers::Iteration::plain);
-  for (const callers::Producer& p : api.open_producers(of_class, callers::package_of(of_class)))
-    if (p.method != nullptr && !p.needs_receiver() && p.yields == of_class)
-      wish.names.insert(calls::goal_of(
-          {std::string(p.owner->name), std::string(p.method->name).append(p.method->descriptor)}));
-  return wish.names.empty() ? std::nullopt : std::optional(wish);
+  return wish;
 }
 
 Found run_walks(const ConcreteContext& context, const Search& search,

@@ -201,16 +201,18 @@ class MeasuredText {
  private:
   void write_unnoticed(std::ostream& out) const {
     std::map<std::pair<std::string, std::uint32_t>, std::set<std::string>> fields;
-    std::size_t open = 0;
+    std::size_t open = 0, all = 0;
     for (const calls::Write& write : calls_.branches.writes()) {
+      // Most stores into arrays have no name to show, such as those of variable arguments.
+      if (write.field.empty()) continue;
+      ++all;
       if (met_.contains("shows " + write.name) || met_.contains("shows " + write.name + "r"))
         continue;
       fields[{write.file, write.line}].insert(write.field);
       ++open;
     }
     if (open > 0)
-      fmt::print(out, "{} of {} noticed by no test of calls\n", open,
-                 counted(calls_.branches.writes().size(), "write"));
+      fmt::print(out, "{} of {} noticed by no test of calls\n", open, counted(all, "write"));
     for (const auto& [where, names] : fields)
       fmt::print(out, "  {}:{}: {}\n", where.first, where.second, fmt::join(names, ", "));
   }

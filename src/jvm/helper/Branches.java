@@ -6,7 +6,7 @@ import java.util.TreeSet;
 
 /** The methods and branches that a run takes in one class and its nested classes. calls/branches.hpp explains their names. */
 public final class Branches {
-  private static final int IFEQ = 153, IF_ICMPEQ = 159, IF_ACMPEQ = 165, IFNULL = 198;
+  private static final int IASTORE = 79, SASTORE = 86, IFEQ = 153, IF_ICMPEQ = 159, IF_ACMPEQ = 165, IFNULL = 198;
   private static final Set<String> TAKEN = new HashSet<>(), WRITTEN = new HashSet<>(), LINKED = new HashSet<>();
   private static final Map<String, Map<Integer, String>> CASES = new HashMap<>();  // by the default of their switch
   private static Thread runner;
@@ -30,11 +30,15 @@ public final class Branches {
   }
 
   static byte[] marked(String className, byte[] code, boolean isWatched) {
-    try {
-      return isWatched || isMeasured(className) ? Branching.marked(code) : code;
-    } catch (RuntimeException e) {
-      return code;
-    }
+    if (!isWatched && !isMeasured(className)) return code;
+    // A method that fills a large table has no room to watch its stores.
+    for (boolean watchesArrays : new boolean[] {true, false})
+      try {
+        return Branching.marked(code, watchesArrays);
+      } catch (RuntimeException e) {
+        continue;
+      }
+    return code;
   }
 
   /** A handler of this type is a goal. The type is an internal name, or null for any exception. */
@@ -85,7 +89,7 @@ public final class Branches {
     return TAKEN;
   }
 
-  /** Returns the branches of conditional jumps, and the writes that changed a field, since begin(). */
+  /** Returns the branches of conditional jumps, and the writes that changed a field or an element, since begin(). */
   static Set<String> jumpsAndWrites() {
     Set<String> all = new TreeSet<>(WRITTEN);
     for (String branch : TAKEN) if (branch.indexOf('#') > 0 && (branch.endsWith("j") || branch.endsWith("f"))) all.add(branch);
@@ -107,6 +111,13 @@ public final class Branches {
   /** A write is watched unless it is in a constructor, where the field cannot always be read. */
   static boolean isWatched(String owner, String method) {
     return !owner.startsWith("java/") && !method.contains(".<init>(");
+  }
+
+  /** Returns the descriptor of the value that the instruction stores into an array; null unless it is such a store, outside initializers. */
+  static String storedType(int opcode, String method) {
+    if (opcode < IASTORE || opcode > SASTORE || method.contains(".<")) return null;
+    char letter = "IJFDLBCS".charAt(opcode - IASTORE);
+    return letter == 'L' ? "Ljava/lang/Object;" : String.valueOf(letter);
   }
 
   /** The callee may be a setter. Dropping the call is then a fault of its own, since the setter's write serves all callers. */
@@ -141,7 +152,7 @@ public final class Branches {
     return write.equals(negated) || isOfSetter && caller.equals(negated);
   }
 
-  /** Returns the value that the field gets. */
+  /** Returns the value that the field or the element gets. */
   public static int written(int value, int old, String write) {
     return isDropped(value != old, write) ? old : value;
   }

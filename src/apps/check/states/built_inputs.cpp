@@ -12,13 +12,14 @@
 #include <heapsum/verdict/findings.hpp>
 
 #include "java/reached.hpp"
-#include "long_walks.hpp"
 
 namespace heapsum::check {
 namespace {
 
 constexpr std::string_view kMainOfClass = "main([Ljava/lang/String;)V";
 constexpr Work kWorkOfBuiltClass = 20'000'000, kWorkOfLongWalks = 250'000;
+/// The search leaves the walks a tenth of its time, but no more than this.
+constexpr std::chrono::seconds kTimeOfLongWalks{2};
 /// A class of a large project gets at least this, while time and work remain. Equal shares would decide none.
 constexpr std::size_t kMostSharesOfClasses = 20;
 
@@ -155,6 +156,14 @@ std::vector<CheckedMethod> BuiltInputs::check() {
   return all;
 }
 
+task::Deadline BuiltInputs::end_of_search(std::size_t shares) const {
+  if (!end_) return {};
+  const task::Clock::time_point now = task::Clock::now();
+  task::Clock::duration share = (*end_ - now) / static_cast<int>(shares);
+  if (has_walks()) share -= std::min<task::Clock::duration>(kTimeOfLongWalks, share / 10);
+  return now + share;
+}
+
 void BuiltInputs::check_class(const std::string& owner, std::vector<Row>& rows,
                               std::size_t classes_left) {
   const std::size_t shares = std::min(classes_left, kMostSharesOfClasses);
@@ -174,8 +183,7 @@ void BuiltInputs::check_class(const std::string& owner, std::vector<Row>& rows,
     request.most_work = (*most - std::min(*most, work_)) / shares;
   const Work most_work = request.most_work;
   if (has_entry()) request.methods = {rows[0].method};
-  task::Deadline end = end_;
-  if (end) end = task::Clock::now() + (*end - task::Clock::now()) / static_cast<int>(shares);
+  const task::Deadline end = end_of_search(shares);
   closure::Evidence found{owner};
   if (request.most_work == 0 || settings_.how.budget.until(end).is_over())
     found.obstacles = {
@@ -205,8 +213,11 @@ void BuiltInputs::check_class(const std::string& owner, std::vector<Row>& rows,
   const auto passes = [](const Row& row) {
     return row.table.verdict() == report::Verdict::within_bounds;
   };
-  if (std::ranges::any_of(rows, passes)) add_walks(found, rows, most_work);
   const auto has_bug = [](const Row& row) { return !row.table.confirmed().empty(); };
+  if (std::ranges::none_of(rows, has_bug)) note_open(rows);
+  add_walks({found, selection_, *searcher_.operator->(), list_.project->wanted().assumed,
+             std::ranges::none_of(rows, passes)},
+            rows, most_work);
   if (std::ranges::none_of(rows, passes) &&
       (found.covered.members.empty() || std::ranges::any_of(rows, has_bug)))
     return;
@@ -289,10 +300,16 @@ void BuiltInputs::add_bug(report::Defect bug, verdict::Confirmed::By by, Row& to
   to.table.add(verdict::Confirmed{std::move(bug), by});
 }
 
-void BuiltInputs::add_walks(const closure::Evidence& found, std::vector<Row>& rows, Work most) {
-  if (settings_.scans == nullptr || !settings_.has_second_opinion) return;
-  Walked walked = walk_beyond({found, selection_, *searcher_.operator->()}, *settings_.scans,
-                              std::min(kWorkOfLongWalks, most));
+/// A bug of the walks does not take the place of those that seeded calls find in the open members.
+void BuiltInputs::note_open(const std::vector<Row>& rows) {
+  for (const Row& row : rows)
+    if (row.table.verdict() == report::Verdict::inconclusive) open_.insert(row.entry);
+}
+
+void BuiltInputs::add_walks(const SearchedClass& searched, std::vector<Row>& rows, Work most) {
+  if (!has_walks() || most == 0 || rows.empty() || !searcher_->applies_to(searched.found.owner))
+    return;
+  Walked walked = walk_beyond(searched, *settings_.scans, std::min(kWorkOfLongWalks, most));
   grounds_.refusals.merge(walked.refused);
   for (WalkedFailure& failure : walked.failures)
     if (const auto own = std::ranges::find(rows, failure.method, &Row::method);
@@ -306,14 +323,7 @@ void BuiltInputs::add_seeded_calls() {
   if (settings_.scans == nullptr || !settings_.has_second_opinion ||
       !list_.project->wanted().unknown.empty())
     return;
-  const auto has_bug = [](const Row& row) { return !row.table.confirmed().empty(); };
-  std::set<programs::Entry> open;
-  for (const auto& [owner, rows] : classes_)
-    for (const Row& row : rows)
-      if (row.table.verdict() == report::Verdict::inconclusive &&
-          std::ranges::none_of(rows, has_bug))
-        open.insert(row.entry);
-  settings_.scans->search(open);
+  settings_.scans->search(open_);
   for (const ReachedBug& bug : settings_.scans->bugs())
     for (auto& [owner, rows] : classes_) {
       const auto row = std::ranges::find(rows, bug.entry, &Row::entry);

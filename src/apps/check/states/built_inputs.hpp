@@ -5,6 +5,7 @@
 #include <heapsum/programs/selection.hpp>
 
 #include "built_states.hpp"
+#include "long_walks.hpp"
 
 namespace heapsum::check {
 
@@ -32,15 +33,21 @@ class BuiltInputs {
   };
 
   void merge_abstract_classes();
+  [[nodiscard]] task::Deadline end_of_search(std::size_t shares) const;
   void check_class(const std::string& owner, std::vector<Row>& rows, std::size_t classes_left);
   [[nodiscard]] verdict::Table table_of(const Row& row, const closure::Evidence& found) const;
   [[nodiscard]] report::Defect as_bug(report::Defect bug, const std::string& owner) const;
   bool admits(const report::Defect& by_calls, const std::string& owner);
   void add_bug(report::Defect bug, verdict::Confirmed::By by, Row& to) const;
-  void add_walks(const closure::Evidence& found, std::vector<Row>& rows, Work most);
+  void note_open(const std::vector<Row>& rows);
+  void add_walks(const SearchedClass& searched, std::vector<Row>& rows, Work most);
   void add_seeded_calls();
   [[nodiscard]] std::string name_of(const programs::Entry& entry) const;
   [[nodiscard]] bool has_entry() const { return !list_.project->wanted().entry.empty(); }
+  [[nodiscard]] bool has_walks() const {
+    return settings_.scans != nullptr && settings_.has_second_opinion &&
+           settings_.trust == jvm::Trust::caged;
+  }
 
   const programs::TargetList& list_;
   const Settings& settings_;
@@ -49,6 +56,7 @@ class BuiltInputs {
   programs::TargetList stateless_;
   const programs::Selection selection_{list_.project->wanted()};
   std::map<std::string, std::vector<Row>> classes_{};
+  std::set<programs::Entry> open_{};     // in the classes whose search has found no bug
   std::set<std::string> invariants_{};   // that ran
   std::set<closure::Site> passed_on_{};  // refusals that the labels of seeded calls take for bugs
   report::Grounds grounds_{};

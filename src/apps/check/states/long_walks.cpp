@@ -34,7 +34,7 @@ std::vector<std::string> statements_of_walk(const jvm::Walk& walk) {
 
 class LongWalks {
  public:
-  explicit LongWalks(const PassedClass& passed) : passed_(passed) {}
+  explicit LongWalks(const SearchedClass& searched) : searched_(searched) {}
 
   Walked run(BriefScans& scans, task::Work work) && {
     for (const jvm::Walk& walk : scans.walk(wish(work)))
@@ -56,7 +56,7 @@ class LongWalks {
       if (classfile::top_level(type) == classfile::top_level(found_.owner))
         std::erase_if(producers, is_unsearched);
     calls::make_careful(all, api_,
-                        std::bind_front(&programs::Selection::excludes, &passed_.selection));
+                        std::bind_front(&programs::Selection::excludes, &searched_.selection));
     const auto skip = [&](const closure::Site& site) {
       all.names.insert(fmt::format("{} {} {}", classfile::java_name(site.thrown),
                                    classfile::java_name(site.line.owner), site.line.number));
@@ -72,12 +72,13 @@ class LongWalks {
   bool was_called(const std::string& member) {
     const auto place = calls::method_behind(api_, member);
     return !place || place->method->flags.is_abstract() || found_.called.contains(place->method) ||
+           (searched_.is_open && place->method->flags.is_public()) ||
            (place->owner->is_interface() && classfile::is_of_the_runtime(place->owner->name));
   }
 
   /// An invariant is "m" or "C.m". It has no parameter, or is static and takes the object.
   void add_invariants(const std::string& type, std::set<std::string>& to) {
-    for (const std::string& name : found_.invariants) {
+    for (const std::string& name : searched_.invariants) {
       const std::size_t dot = name.rfind('.');
       std::string given = name.substr(0, dot == std::string::npos ? 0 : dot);
       std::ranges::replace(given, '.', '/');
@@ -88,7 +89,8 @@ class LongWalks {
                                                              : std::span<const classfile::Method>())
           if (m.name == name.substr(dot + 1) && m.descriptor.ends_with(")Z") &&
               m.type->parameters.size() == (m.flags.is_static() ? 1U : 0U) &&
-              found_.called.contains(&m))
+              (searched_.is_open ||
+               (found_.invariants.contains(name) && found_.called.contains(&m))))
             to.insert(fmt::format("{}.{}{}", k->name, m.name, m.descriptor));
     }
   }
@@ -111,9 +113,9 @@ class LongWalks {
     if (!invariant) return {};
     report::Defect d;
     d.scenario.outcome.kind = java::Outcome::Kind::throws;
-    passed_.searcher.blame_invariant(d,
-                                     {{invariant->owner->name, first_line_of(*invariant->method)}},
-                                     std::string(invariant->method->name));
+    searched_.searcher.blame_invariant(
+        d, {{invariant->owner->name, first_line_of(*invariant->method)}},
+        std::string(invariant->method->name));
     return d;
   }
 
@@ -126,7 +128,7 @@ class LongWalks {
     if (is_of_cast)
       run.stack = {
           {last->owner->name, std::string(last->method->name), first_line_of(*last->method)}};
-    report::Defect d = passed_.searcher.defect_of(run);
+    report::Defect d = searched_.searcher.defect_of(run);
     report::Cause& cause = d.cause.value();
     cause.filled_fields.emplace();  // nothing shows that the calls have set a field
     const closure::Site site = closure::site_of(cause);
@@ -135,9 +137,11 @@ class LongWalks {
     if (is_of_cast) d.where.text = "the caller's cast of the result";
     // The calls that build an argument run other classes.
     const auto has_run = [&](const report::Cause::Frame& frame) {
-      return found_.lines.contains({frame.owner, frame.line});
+      return found_.lines.contains({frame.owner, frame.line}) ||
+             (searched_.is_open && frame.is_users &&
+              api_.hierarchy().is_below(found_.owner, classfile::top_level(frame.owner)));
     };
-    const closure::Blame blame = passed_.searcher.blame(cause);
+    const closure::Blame blame = searched_.searcher.blame(cause);
     if (blame.is_ignored || (!is_of_cast && (std::ranges::none_of(cause.stack, has_run) ||
                                              is_refused(walk, cause, blame))))
       return {};
@@ -151,7 +155,8 @@ class LongWalks {
                          callers::is_move(callers::iterator_call(api_.hierarchy(), call.owner,
                                                                  call.name, call.descriptor));
     if (is_move || blame.label == report::Label::unreached_state) return false;
-    if (found_.refusals.contains(closure::site_of(cause))) return true;
+    // The search of an open class may not have come to the call, so its silence says nothing.
+    if (searched_.is_open || found_.refusals.contains(closure::site_of(cause))) return true;
     callers::Throw seen{
         .thrown = cause.thrown, .by = blame.by, .is_documented = blame.is_documented};
     for (std::size_t n = call.first_argument(); n < call.operands.size(); ++n)
@@ -170,16 +175,16 @@ class LongWalks {
     return ground.has_value();
   }
 
-  const PassedClass& passed_;
-  const closure::Evidence& found_ = passed_.found;
-  callers::Api& api_ = passed_.searcher.api();
+  const SearchedClass& searched_;
+  const closure::Evidence& found_ = searched_.found;
+  callers::Api& api_ = searched_.searcher.api();
   Walked all_{};
 };
 
 }  // namespace
 
-Walked walk_beyond(const PassedClass& passed, BriefScans& scans, task::Work work) {
-  return LongWalks(passed).run(scans, work);
+Walked walk_beyond(const SearchedClass& searched, BriefScans& scans, task::Work work) {
+  return LongWalks(searched).run(scans, work);
 }
 
 }  // namespace heapsum::check

@@ -33,6 +33,13 @@ void Interim::add(const Topic& topic, const Row& row) {
   pass_on();
 }
 
+void Interim::add_built(const Row& row) {
+  if (row.method.verdict() != report::EquivVerdict::different) return;
+  const std::lock_guard lock(mutex_);
+  of_classes_.insert_or_assign({0, row.method.entry}, row);
+  pass_on();
+}
+
 void Interim::pass_on() const {
   if (!settings_.on_interim) return;
   const auto counts = [&](const Row& row) { return reinterpreted_.explaining(row).empty(); };

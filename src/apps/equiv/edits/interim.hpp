@@ -21,6 +21,8 @@ class Interim {
   /// Takes the differences that seeded calls have shown.
   void add_pool(const Pooled& pooled);
   void add(const Topic& topic, const Row& row);
+  /// Takes the row of a class of --inputs built.
+  void add_built(const Row& row);
 
  private:
   void pass_on() const;

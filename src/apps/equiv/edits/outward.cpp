@@ -30,21 +30,27 @@ class Outward {
   Rows all(const Sources& sources, cluster::Job* job, Interim& interim) && {
     Pooled pooled;
     BuiltRows built;
+    const OnPooled on_pooled = std::bind_front(&Interim::add_pool, &interim);
     if (job == nullptr || !job->is_helper()) {
       VersionPools pools;
-      pooled = pooled_differences(versions_, sources, settings_, pools,
-                                  std::bind_front(&Interim::add_pool, &interim));
-      built = compare_built(versions_, pooled, rest(), pools);
+      pooled = pooled_differences(versions_, sources, settings_, pools, on_pooled);
+      reserved_ = time_of_further_walks(pooled, settings_);
+      built = compare_built(versions_, pooled, rest(), pools,
+                            std::bind_front(&Interim::add_built, &interim));
     }
     comparisons_ = comparisons(versions_, rest(), job, std::bind_front(&Interim::add, &interim));
     mark_shown(pooled);
     compare_edited();
     // The values of the solver's counterexamples are often all that the calls lacked.
-    pooled = with_hinted_differences(pooled, hints_in(rows_, pooled), versions_, rest());
+    pooled = with_hinted_differences(pooled, hints_in(rows_, pooled), versions_, rest(), on_pooled);
     mark_shown(pooled);
     compare_callers();
     std::vector<Row> of_classes = compare_calls();
     if (wants_second_opinion(settings_)) test_lockstep_proofs();
+    reserved_ = {};
+    pooled = with_further_walks(
+        std::move(pooled), versions_, rest(),
+        [&](const Pooled& so_far) { return has_open_edit(so_far, of_classes, built); }, on_pooled);
     std::vector<TestByCalls> tests = show_by_calls(pooled, settings_, rows_, of_classes);
     Rows all = joined(std::move(built), std::move(of_classes), std::move(tests));
     add_chosen_pairs(versions_, pooled, rest(), all);
@@ -58,8 +64,25 @@ class Outward {
 
   /// Returns the settings for a pass that begins now.
   const Settings& rest() {
-    settings_.spent = task::Clock::now() - begin_;
+    settings_.spent = task::Clock::now() - begin_ + reserved_;
     return settings_;
+  }
+
+  /// An edit without a row of its own is open while other rows are, and none has a difference.
+  [[nodiscard]] bool has_open_edit(const Pooled& pooled, std::vector<Row> others,
+                                   const BuiltRows& built) const {
+    std::map<std::size_t, Row> rows = rows_;
+    show_by_calls(pooled, settings_, rows, others);
+    others.insert(others.end(), built.rows.begin(), built.rows.end());
+    EquivVerdict worst = EquivVerdict::equivalent;
+    for (const Row& row : others) worst = std::max(worst, row.method.verdict());
+    for (const auto& [n, row] : rows) {
+      if (row.needs_calls) continue;
+      if (subjects_[n].role == Role::edited && row.method.verdict() == EquivVerdict::inconclusive)
+        return true;
+      worst = std::max(worst, row.method.verdict());
+    }
+    return worst == EquivVerdict::inconclusive;
   }
 
   Rows joined(BuiltRows built, std::vector<Row> of_classes, std::vector<TestByCalls> tests) {
@@ -220,6 +243,7 @@ class Outward {
   const std::vector<Subject>& subjects_ = versions_.subjects;
   Settings settings_;
   const task::Clock::time_point begin_ = task::Clock::now();
+  task::Clock::duration reserved_{};  // for the last walks
   std::unique_ptr<Comparisons> comparisons_{};
   std::map<std::size_t, Row> rows_{};  // by subject
   Reinterpreted reinterpreted_{};

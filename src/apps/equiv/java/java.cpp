@@ -164,6 +164,17 @@ class JavaVersions : public Versions {
     return true;
   }
 
+  [[nodiscard]] std::set<std::string> callers_of(const std::string& method) const override {
+    std::set<MemberName> named;
+    for (const auto& [m, name] : merged_.changed)
+      if (name == method) named.insert(m);
+    const Affected reaching = affected_by(named, files_);
+    std::set<std::string> all;
+    for (const Subject& s : subjects)
+      if (s.method && reaching.methods.contains(*s.method)) all.insert(s.name);
+    return all;
+  }
+
   [[nodiscard]] bool has_field(const std::string& name) const override {
     for (const std::string& of : files_.names)
       for (const Side side : {Side::before, Side::after})

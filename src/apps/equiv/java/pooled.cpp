@@ -24,7 +24,18 @@ constexpr task::Work kLongestRoundOfAll = 30'000;
 constexpr task::Work kWorkOfPool = 10'000'000;
 constexpr int kPartForPool = 3;   // of the limits
 constexpr int kMostSuspects = 3;  // of one method and search
-constexpr task::Work kWorkOfWalks = 4'000'000;
+constexpr int kPartForWalks = 2 * kPartForPool;
+constexpr task::Work kWorkOfFirstWalks = 4'000'000;
+constexpr double kSecondsForFirstWalks = 60;  // of the timeout
+
+/// Returns the walks' share of the limits, without their first turn. It is counted work under a timeout too, so that a run with
+/// the usual one has no further turn.
+task::Work work_of_further_walks(const task::Budget& budget) {
+  task::Work share = budget.work() ? *budget.work() / kPartForWalks : ~task::Work{0};
+  if (const double turns = budget.timeout_seconds / kSecondsForFirstWalks; turns > 0)
+    share = std::min(share, static_cast<task::Work>(std::min(turns, 1e9) * kWorkOfFirstWalks));
+  return share - std::min(share, kWorkOfFirstWalks);
+}
 
 /// A subject, and a method whose sequences may run it.
 struct CalledSubject {
@@ -89,6 +100,39 @@ class PooledComparison {
   /// Walks come first, and then the cheap rounds for all classes. Each pass begins with what is nearest to the edit.
   Pooled differences(OnPooled on_progress) && {
     on_progress_ = std::move(on_progress);
+    const std::vector<ClassToCall> classes = nearest_first();
+    const Budget all = settings_.how.budget.until(end_);
+    walk(classes, {std::min(is_hinted() ? kWorkOfFirstWalks / 4 : kWorkOfFirstWalks, left_ / 2)},
+         end_ ? all.within((*end_ - task::Clock::now()) / 2) : all);
+    if (found_.has_only_walks || !pass::kPools.runs()) return std::move(found_);
+    for (const Pass pass : {Pass::brief, Pass::thorough})
+      for (const ClassToCall& one : classes)
+        for (VersionPool* guide : {&before_, &after_})
+          if (pass == Pass::brief || !is_hinted()) search(one, pass, guide->pool);
+    return std::move(found_);
+  }
+
+  Pooled further_walks(const std::function<bool(const Pooled&)>& is_open, OnPooled on_progress) && {
+    on_progress_ = std::move(on_progress);
+    const std::vector<ClassToCall> classes = nearest_first();
+    const task::Budget& budget = settings_.how.budget;
+    const Budget patience = budget.until(
+        task::deadline_of(budget.timeout_seconds, task::Clock::now() - settings_.spent));
+    WalkTurn turn{kWorkOfFirstWalks};
+    for (task::Work left = work_of_further_walks(budget);
+         left > 0 && !found_.reach.unfinished.empty() && !patience.is_expired() && is_open(found_);
+         left -= turn.work) {
+      turn = {std::min(2 * turn.work, left), turn.number + 1};
+      walk(classes, turn, patience);
+    }
+    return std::move(found_);
+  }
+
+ private:
+  enum class Pass : std::uint8_t { brief, thorough };
+  using ClassToCall = std::pair<std::string, std::vector<CalledSubject>>;
+
+  [[nodiscard]] std::vector<ClassToCall> nearest_first() const {
     std::map<std::string, std::vector<CalledSubject>> by_class;
     for (std::size_t n = 0; n < subjects_.size(); ++n)
       if (const Subject& s = subjects_[n]; s.method && s.role != Subject::Role::lemma)
@@ -104,18 +148,8 @@ class PooledComparison {
     std::ranges::stable_sort(classes, {}, [&](const ClassToCall& one) {
       return distance_of_class(distances, one.first);
     });
-    walk(classes);
-    if (found_.has_only_walks || !pass::kPools.runs()) return std::move(found_);
-    for (const Pass pass : {Pass::brief, Pass::thorough})
-      for (const ClassToCall& one : classes)
-        for (VersionPool* guide : {&before_, &after_})
-          if (pass == Pass::brief || !is_hinted()) search(one, pass, guide->pool);
-    return std::move(found_);
+    return classes;
   }
-
- private:
-  enum class Pass : std::uint8_t { brief, thorough };
-  using ClassToCall = std::pair<std::string, std::vector<CalledSubject>>;
 
   [[nodiscard]] bool is_hinted() const {
     return !hints_.strings.empty() || !hints_.numbers.empty();
@@ -200,8 +234,7 @@ class PooledComparison {
     examine_pool(guide, entries, methods);
   }
 
-  void walk(const std::vector<ClassToCall>& classes) {
-    const Budget all = settings_.how.budget.until(end_);
+  void walk(const std::vector<ClassToCall>& classes, WalkTurn turn, const Budget& patience) {
     const auto add = [&](std::size_t subject, ShownByCalls calls) {
       if (!would_improve({subject}, {false, calls.difference.is_likely_fix})) return;
       calls.is_counted = found_.are_walks_counted;
@@ -216,8 +249,7 @@ class PooledComparison {
         open.push_back(name);
     walk_both({versions_, settings_, before_, after_, hints_, found_.restrictions, add,
                [&](std::size_t n) { found_.unbuilt.insert(n); }, found_.reach},
-              open, std::min(is_hinted() ? kWorkOfWalks / 4 : kWorkOfWalks, left_ / 2),
-              end_ ? all.within((*end_ - task::Clock::now()) / 2) : all);
+              open, turn, patience);
   }
 
   void examine_pool(const calls::Pool& guide, const std::vector<programs::Entry>& entries,
@@ -338,14 +370,38 @@ Pooled pooled_differences(const Versions& versions, const Sources& sources,
 }
 
 Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Versions& versions,
-                               const Settings& settings) {
+                               const Settings& settings, const OnPooled& on_progress) {
   if (!known.has_run || (hints.strings.empty() && hints.numbers.empty()) || !versions.java_before ||
       !versions.java_after || !pass::kHints.runs())
     return known;
   VersionPools pools;
   if (!pools.open(versions, settings.trust)) return known;
-  return PooledComparison(versions, *pools.before, *pools.after, settings, hints, std::move(known))
-      .differences([](const Pooled&) {});
+  // Its walks are too brief to tell whether a class needs more.
+  std::set<std::string> unfinished = known.reach.unfinished;
+  Pooled all =
+      PooledComparison(versions, *pools.before, *pools.after, settings, hints, std::move(known))
+          .differences(on_progress);
+  all.reach.unfinished = std::move(unfinished);
+  return all;
+}
+
+task::Clock::duration time_of_further_walks(const Pooled& known, const Settings& settings) {
+  const task::Budget& budget = settings.how.budget;
+  if (known.reach.unfinished.empty() || work_of_further_walks(budget) == 0) return {};
+  const double seconds = std::clamp(budget.timeout_seconds - kSecondsForFirstWalks, 0.0, 1e9);
+  return std::chrono::duration_cast<task::Clock::duration>(
+      std::chrono::duration<double>(seconds / kPartForWalks));
+}
+
+Pooled with_further_walks(Pooled known, const Versions& versions, const Settings& settings,
+                          const std::function<bool(const Pooled&)>& is_open,
+                          const OnPooled& on_progress) {
+  VersionPools pools;
+  if (known.reach.unfinished.empty() || work_of_further_walks(settings.how.budget) == 0 ||
+      !is_open(known) || !pools.open(versions, settings.trust))
+    return known;
+  return PooledComparison(versions, *pools.before, *pools.after, settings, {}, std::move(known))
+      .further_walks(is_open, on_progress);
 }
 
 }  // namespace heapsum::equiv

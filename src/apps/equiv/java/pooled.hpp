@@ -33,6 +33,7 @@ struct ShownByCalls {
 struct EditReach {
   calls::Goals taken{};  // by the new version
   bool has_run_edit = false;
+  std::set<std::string> unfinished{};  // the classes whose walks would have gone on
   std::string obstacle{};  // a sentence on the first failure that has kept the walks from a class
 };
 
@@ -56,6 +57,13 @@ Pooled pooled_differences(const Versions& versions, const Sources& sources,
                           const OnPooled& on_progress);
 /// Adds the differences of a brief search with these values. It takes up to a sixth of the timeout.
 Pooled with_hinted_differences(Pooled known, const calls::Hints& hints, const Versions& versions,
-                               const Settings& settings);
+                               const Settings& settings, const OnPooled& on_progress);
+
+/// Returns the time that the solver has to leave for with_further_walks.
+task::Clock::duration time_of_further_walks(const Pooled& known, const Settings& settings);
+/// Gives the unfinished walks the rest of their share of the limits, in turns that double, while `is_open` holds.
+Pooled with_further_walks(Pooled known, const Versions& versions, const Settings& settings,
+                          const std::function<bool(const Pooled&)>& is_open,
+                          const OnPooled& on_progress);
 
 }  // namespace heapsum::equiv

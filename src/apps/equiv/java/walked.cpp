@@ -67,9 +67,10 @@ class WalkedComparison {
         by_name_[calls::goal_of({m->owner, m->name + m->descriptor})] = n;
   }
 
-  task::Work walk(const std::string& of_class, task::Work most) {
+  task::Work walk(const std::string& of_class, task::Work most, std::uint32_t turn) {
     jvm::WalkWish wish = aimed_walks(both_.versions, both_.settings, api_, of_class);
     wish.work = most;
+    wish.turn = turn;
     for (const auto& [name, n] : by_name_) wish.names.insert(name);
     wish.strings = both_.hints.strings;
     wish.numbers = both_.hints.numbers;
@@ -81,6 +82,10 @@ class WalkedComparison {
       for (const jvm::Walk& one : found.walks) examine(one, of_class);
       note_reach(found, of_class);
       if (!found.is_built && found.end == jvm::Fuzzed::End::done) note_unbuilt(of_class);
+      const bool is_cut =
+          found.end == jvm::Fuzzed::End::done || found.end == jvm::Fuzzed::End::late;
+      if (found.is_saturated || !is_cut || settled_.size() == by_name_.size())
+        both_.reach.unfinished.erase(of_class);
       if (found.walks.empty() || found.end != jvm::Fuzzed::End::done) break;
     }
     return most - wish.work;
@@ -168,21 +173,25 @@ std::optional<ShownByCalls> confirmed_walk(const calls::Sequence& walk, VersionP
   return shown;
 }
 
-void walk_both(const WalkedVersions& both, const std::vector<std::string>& classes, task::Work most,
+void walk_both(const WalkedVersions& both, const std::vector<std::string>& classes, WalkTurn turn,
                const cage::Patience& patience) {
+  std::set<std::string>& unfinished = both.reach.unfinished;
   std::vector<std::string> walked;
   for (const std::string& top_level : classes)
     for (const std::string& name : classes_to_walk(both, top_level))
       if (std::ranges::count(walked, name) == 0 &&
+          (turn.number == 0 || unfinished.contains(name)) &&
           (!both.versions.built || both.versions.built->has(name)))
         walked.push_back(name);
   WalkedComparison comparison(both, patience);
-  task::Work left = most;
+  unfinished = {walked.begin(), walked.end()};
+  task::Work left = turn.work;
   for (std::size_t n = 0; n < walked.size() && left >= kLeastOfWalks && !patience.is_expired();
        ++n) {
     both.before.pool.turn_to(walked[n]);
     left -= comparison.walk(
-        walked[n], std::max(kLeastOfWalks, left / std::min<std::size_t>(walked.size() - n, n + 2)));
+        walked[n], std::max(kLeastOfWalks, left / std::min<std::size_t>(walked.size() - n, n + 2)),
+        turn.number);
   }
 }
 

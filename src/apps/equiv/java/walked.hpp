@@ -26,8 +26,14 @@ jvm::WalkWish aimed_walks(const Versions& versions, const Settings& settings, ca
 std::optional<ShownByCalls> confirmed_walk(const calls::Sequence& walk, VersionPool& before,
                                            VersionPool& after, const cage::Patience& patience);
 
+/// Each turn has walks of its own. A later one takes only the classes of EditReach::unfinished.
+struct WalkTurn {
+  task::Work work = 0;
+  std::uint32_t number = 0;
+};
+
 /// Walks these top-level classes, of which the first get the most work.
-void walk_both(const WalkedVersions& both, const std::vector<std::string>& classes, task::Work most,
+void walk_both(const WalkedVersions& both, const std::vector<std::string>& classes, WalkTurn turn,
                const cage::Patience& patience);
 
 }  // namespace heapsum::equiv

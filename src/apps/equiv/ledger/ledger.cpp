@@ -40,8 +40,17 @@ void settle(const Versions& versions, std::vector<Row>& rows) {
             fmt::format("no path {} runs through the changed code of {}{}", limit, block.method,
                         block.line == 0 ? "" : fmt::format(" at line {}", block.line)));
   }
+  // Calls can show a difference in a method whose code a limit or an interrupt has kept from being lowered.
+  std::set<std::string> differing;
+  for (const Row& row : rows)
+    if (row.method.verdict() == EquivVerdict::different) differing.insert(row.method.entry);
+  const auto has_differing_caller = [&](const std::string& method) {
+    return !differing.empty() &&
+           std::ranges::any_of(versions.callers_of(method),
+                               [&](const std::string& name) { return differing.contains(name); });
+  };
   for (const auto& [method, where] : versions.changed)
-    if (!reached.contains(method))
+    if (!reached.contains(method) && !has_differing_caller(method))
       rows.emplace_back(Row{{.entry = method, .where = where}})
           .method.add_reason("it changed, and no compared method calls it");
 }

@@ -12,7 +12,7 @@ namespace heapsum::equiv {
 bool needs_coverage(const Row& row);
 
 /// Makes a row inconclusive if one of these may have kept a changed block from running, and adds an inconclusive row for each
-/// changed method that no row reaches.
+/// changed method that no row reaches and no differing method calls.
 void settle(const Versions& versions, std::vector<Row>& rows);
 
 }  // namespace heapsum::equiv

@@ -37,7 +37,7 @@ class PairSearches {
     wanted_.exclude = settings.excluded;
   }
 
-  BuiltRows rows(const Pooled& pooled) && {
+  BuiltRows rows(const Pooled& pooled, const std::function<void(const Row&)>& on_row) && {
     const BuiltClasses& built = versions_.built.value();
     all_.grounds.unchecked = built.left_out;
     all_.notes = built.notes;
@@ -52,6 +52,7 @@ class PairSearches {
         return calls.second.is_counted && calls.second.of == one.name;
       });
       if (!is_shown) all_.rows.push_back(row_of(one, shares, pooled));
+      if (!is_shown && on_row) on_row(all_.rows.back());
       are_all_closed &=
           !is_shown && all_.rows.back().method.verdict() == EquivVerdict::within_bounds;
     }
@@ -204,12 +205,12 @@ class PairSearches {
 }  // namespace
 
 BuiltRows compare_built(Versions& versions, const Pooled& pooled, const Settings& settings,
-                        VersionPools& pools) {
+                        VersionPools& pools, const std::function<void(const Row&)>& on_row) {
   if (!versions.built) return {};
   const programs::JavaPlace& place = versions.built->both;
   auto both = classfile::ClassPath::open(place.class_path, place.home);
   if (!both) return {{Row{.error = Error{render(both.error())}}}};
-  return PairSearches(versions, settings, std::move(both).value(), pools).rows(pooled);
+  return PairSearches(versions, settings, std::move(both).value(), pools).rows(pooled, on_row);
 }
 
 }  // namespace heapsum::equiv

@@ -19,6 +19,6 @@ struct BuiltRows {
 
 /// Skips the classes in which calls have shown a difference. Takes the edits that have run out of Versions::changed.
 BuiltRows compare_built(Versions& versions, const Pooled& pooled, const Settings& settings,
-                        VersionPools& pools);
+                        VersionPools& pools, const std::function<void(const Row&)>& on_row = {});
 
 }  // namespace heapsum::equiv

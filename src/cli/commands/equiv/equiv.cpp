@@ -3,7 +3,9 @@
 
 #include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -157,6 +159,33 @@ void write_findings(const report::EquivFindings& f, const options::Equiv& option
   }
 }
 
+/// Shows the progress of a comparison, and each differing method as it comes.
+class EquivProgress {
+ public:
+  EquivProgress(options::When when, equiv::Settings& how) : line_(when, task::Clock::now(), "") {
+    if (!line_.is_on()) return;
+    how.on_progress = [this](const task::Progress& so_far) {
+      const std::lock_guard lock(mutex_);
+      line_.show(so_far);
+    };
+  }
+
+  void announce(const report::EquivFindings& so_far) {
+    const std::lock_guard lock(mutex_);
+    for (const report::MethodEquivalence& m : so_far.methods)
+      if (line_.is_on() && m.verdict == report::EquivVerdict::different &&
+          announced_.insert(m.entry).second)
+        line_.note(fmt::format("found: {}: difference in {}", report::shown(m.where), m.entry));
+  }
+
+  void erase() { line_.erase(); }
+
+ private:
+  Progress line_;
+  std::mutex mutex_{};
+  std::set<std::string> announced_{};
+};
+
 int code_of(report::EquivVerdict verdict) {
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
   if (verdict == report::EquivVerdict::different) return kFound;
@@ -187,15 +216,16 @@ int run_equiv(const options::Equiv& options, cluster::Job* job) {
   RunBudget budget(how.how.budget, job);
   what.before.budget.cancel = &interrupted();
   budget.attach(how.how.budget);
-  Progress progress(options.progress, task::Clock::now(), "");
-  if (progress.is_on())
-    how.on_progress = [&](const task::Progress& so_far) { progress.show(so_far); };
+  EquivProgress progress(options.progress, how);
   const auto pass_on = [&](const report::EquivFindings& found, Findings kind) {
     // Only reading the versions shows whether a report would replace one of their files.
     const auto is_writable = [](const auto& to) { return to.out->failure().empty(); };
     if (std::ranges::all_of(reports.value(), is_writable)) hand_over(found, kind);
   };
-  how.on_interim = [&](const report::EquivFindings& found) { pass_on(found, Findings::interim); };
+  how.on_interim = [&](const report::EquivFindings& found) {
+    pass_on(found, Findings::interim);
+    progress.announce(found);
+  };
   auto compared = equiv::compared(what, how, job);
   budget.end_watch();
   progress.erase();

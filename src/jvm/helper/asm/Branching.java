@@ -4,21 +4,23 @@ import jdk.internal.org.objectweb.asm.*;
 final class Branching extends MethodVisitor {
   private final String method;
   private final java.util.List<Label> handlers = new java.util.ArrayList<>();
-  private int sites, writes, calls, streams, entered = -1;
+  private final boolean watchesArrays;
+  private int sites, writes, stores, calls, streams, entered = -1;
 
-  private Branching(MethodVisitor next, String method) {
+  private Branching(MethodVisitor next, String method, boolean watchesArrays) {
     super(Opcodes.ASM8, next);
     this.method = method;
+    this.watchesArrays = watchesArrays;
   }
 
-  static byte[] marked(byte[] code) {
+  static byte[] marked(byte[] code, boolean watchesArrays) {
     ClassReader reader = new ClassReader(code);
     ClassWriter writer = new ClassWriter(reader, 0);
     reader.accept(new ClassVisitor(Opcodes.ASM8, writer) {
       @Override
       public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
         MethodVisitor next = super.visitMethod(access, name, descriptor, signature, thrown);
-        return new Branching(next, reader.getClassName() + "." + name + descriptor);
+        return new Branching(next, reader.getClassName() + "." + name + descriptor, watchesArrays);
       }
     }, 0);
     return writer.toByteArray();
@@ -84,6 +86,22 @@ final class Branching extends MethodVisitor {
       if (type.length() > 1) super.visitTypeInsn(Opcodes.CHECKCAST, Type.getType(type).getInternalName());
     }
     super.visitFieldInsn(opcode, owner, name, type);
+  }
+
+  @Override
+  public void visitInsn(int opcode) {
+    String type = watchesArrays ? Branches.storedType(opcode, method) : null;
+    if (type != null) {
+      boolean isWide = Type.getType(type).getSize() == 2;
+      // These leave a copy of the array and the index above the value.
+      super.visitInsn(isWide ? Opcodes.DUP2_X2 : Opcodes.DUP_X2);
+      super.visitInsn(isWide ? Opcodes.POP2 : Opcodes.POP);
+      super.visitInsn(isWide ? Opcodes.DUP2_X2 : Opcodes.DUP2_X1);
+      super.visitInsn(opcode - Opcodes.IASTORE + Opcodes.IALOAD);
+      super.visitLdcInsn(method + "#wa" + stores++);
+      super.visitMethodInsn(Opcodes.INVOKESTATIC, "Branches", "written", Branches.descriptorOfWritten(type), false);
+    }
+    super.visitInsn(opcode);
   }
 
   @Override

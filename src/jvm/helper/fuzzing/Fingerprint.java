@@ -1,9 +1,11 @@
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A hash of the objects that a run holds, with their private fields and their sharing. It never shows a difference by itself. */
@@ -36,6 +38,11 @@ final class Fingerprint implements Runnable {
   /** Hashes the nearest objects, and the first elements of each container. */
   static long of(List<Object> roots) {
     return new Fingerprint(roots, MOST_OBJECTS).hash;
+  }
+
+  /** Returns the objects that `of` reads. */
+  static Set<Object> reachedFrom(Object root) {
+    return new Fingerprint(Collections.singletonList(root), MOST_OBJECTS).numbers.keySet();
   }
 
   /** Hashes all objects and elements. Returns 0 if they are too many. */

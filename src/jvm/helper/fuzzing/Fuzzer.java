@@ -143,6 +143,7 @@ final class Fuzzer implements Runnable {
         case "excluded" -> wish.excluded.add(decoded(1));
         case "invariant" -> wish.invariants.add(decoded(1));
         case "distance" -> wish.distances.put(decoded(1), Integer.valueOf(request[2]));
+        case "turn" -> wish.turn = Long.parseLong(request[1]);
         case "careful" -> wish.isCareful = true;
         case "careless" -> isCareless = true;
         case "null" -> wish.mayPassNull = true;

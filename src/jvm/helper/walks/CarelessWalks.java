@@ -42,8 +42,8 @@ final class CarelessWalks extends DifferingWalks {
   }
 
   @Override
-  void begin() {
-    super.begin();
+  void begin(Run run) {
+    super.begin(run);
     liberty = open.get(turn++ % open.size());
   }
 

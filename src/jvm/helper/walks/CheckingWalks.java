@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Keeps the shortest walks of a careful caller that throw or break an invariant, on a class whose search of states has passed. The
+ * Keeps the shortest walks of a careful caller that throw or break an invariant, on a class that has had a search of states. The
  * names are the sites at which that search has seen an exception, as "java.lang.IllegalStateException p.C 12".
  */
 final class CheckingWalks extends Walks {
@@ -44,7 +44,7 @@ final class CheckingWalks extends Walks {
   }
 
   @Override
-  void begin() {
+  void begin(Run run) {
     iterators = new IteratorStates(wish.iterators);
   }
 

@@ -77,7 +77,7 @@ class DifferingWalks extends Walks {
   }
 
   @Override
-  void begin() {
+  void begin(Run run) {
     other.isStateful = version.isStateful;
     second = other.begin();
     found = null;

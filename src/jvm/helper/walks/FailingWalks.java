@@ -7,10 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Keeps the shortest walks that fail, among those that a careful caller could write. The names are the members that may create an instance. */
+/**
+ * Keeps the shortest walks that fail, among those that a careful caller could write. The names are the members that may get
+ * the handle of another instance.
+ */
 final class FailingWalks extends Walks {
   /** The drivers find shorter failures, and know more about the arguments that a method expects. */
   private static final int SHORTEST = 4;
+  private static final int LONGEST_ARRAY = 4096;
   private static final String LAW = "heapsumlaws/CollectionLaw";
 
   private final Set<String> examined = new HashSet<>();
@@ -20,40 +24,9 @@ final class FailingWalks extends Walks {
   private final Map<String, Set<String>> refusedBy = new HashMap<>();
   /** Each walk ends with the collection law, and only that may fail. */
   private final boolean isOfLaw;
-  private Manners manners;
-
-  /**
-   * A careful caller passes only numbers, strings and offered elements to one instance. It uses an iterator or a view only until it
-   * goes back to the instance, and an iterator as the table of the wish allows.
-   */
-  private final class Manners {
-    private final List<Integer> usable = new ArrayList<>();
-    private final IteratorStates iterators = new IteratorStates(wish.iterators);
-    /** The latest call, if it has taken an element from a list that the instance has returned. */
-    private int offered = Integer.MIN_VALUE;
-
-    boolean allow(Term call) {
-      if (call.name.startsWith(LAW)) return true;
-      boolean hasReceiver = call.callable.hasReceiver();
-      for (Term t : Term.partsOf(call.operands.subList(hasReceiver ? 1 : 0, call.operands.size()))) {
-        boolean isPlain = t.kind == Term.Kind.LITERAL || t.kind == Term.Kind.INDEX || t.kind == Term.Kind.RESULT && t.number() == offered
-            || t.name.startsWith("java/util/Comparator") || t.name.endsWith("/ArrayList;");
-        if (!isPlain || !hasReceiver && t.kind == Term.Kind.LITERAL && t.value.kind != 'Z' && !(t.value.number() > 1)) return false;
-      }
-      if (!hasReceiver) return usable.isEmpty() && wish.names.contains(call.name);
-      int on = call.operands.get(0).number();
-      return usable.contains(on) && (on == usable.get(0) || !Members.isOfProgram(call.callable.owner.raw)) && iterators.allow(call);
-    }
-
-    void note(Term call, Value outcome, Run run) {
-      int on = call.callable.hasReceiver() ? call.operands.get(0).number() : -1;
-      usable.subList(usable.indexOf(on) + 1, usable.size()).clear();
-      if (call.kind == Term.Kind.CHAIN) usable.clear();
-      offered = call.name.startsWith("java/util/List.get(") ? call.number() : Integer.MIN_VALUE;
-      if (outcome.kind == 'O') usable.add(call.number());
-      iterators.note(call, run);
-    }
-  }
+  private final Set<String> storing = new HashSet<>();
+  private Holders holders;
+  private IteratorStates iterators;
 
   FailingWalks(Wish wish, boolean isOfLaw) {
     super(wish);
@@ -66,13 +39,47 @@ final class FailingWalks extends Walks {
   }
 
   @Override
-  void begin() {
-    manners = new Manners();
+  boolean staysWithIterators() {
+    return true;
+  }
+
+  @Override
+  void begin(Run run) {
+    holders = new Holders(this, run, storing);
+    iterators = new IteratorStates(wish.iterators);
+  }
+
+  @Override
+  boolean mayCall(Term result) {
+    return holders.mayCall(result);
+  }
+
+  @Override
+  boolean mayPass(Term result, String member, Term receiver) {
+    return holders.mayPass(result, member, receiver);
   }
 
   @Override
   boolean admits(Term call) {
-    return manners.allow(call);
+    if (call.name.startsWith(LAW)) return holders.isOfCaller(call.operands.get(0));
+    if (!call.callable.hasReceiver() && !Members.isOfProgram(call.callable.result.raw)) return false;
+    return call.addParts(new ArrayList<>()).stream().allMatch(FailingWalks::isOrdinary) && iterators.allow(call) && holders.allow(call);
+  }
+
+  /** Null, a lambda that ignores its arguments and a capacity of 0 or 1 would each explain a failure. */
+  private static boolean isOrdinary(Term t) {
+    return switch (t.kind) {
+      case LITERAL, INDEX, RESULT, CONTAINER, RANGE, CHAIN, LOOP -> true;
+      case CALL -> t.callable.hasReceiver()
+          || t.operands.stream().noneMatch(one -> one.kind == Term.Kind.LITERAL && "ZL".indexOf(one.value.kind) < 0 && !(one.value.number() > 1));
+      case NULL, CONSTANT, IDENTITY, EQUALS, COLLECTS, CALLS_BACK -> false;
+    };
+  }
+
+  private void note(Term call, Run run) {
+    if (call.name.startsWith(LAW)) return;
+    holders.note(call);
+    iterators.note(call, run);
   }
 
   /** A call that throws is taken back. If it has changed something, a later failure does not repeat without it. */
@@ -80,10 +87,11 @@ final class FailingWalks extends Walks {
   boolean goesOn(List<Term> calls, Run run) {
     Value outcome = run.outcomes.get(run.outcomes.size() - 1);
     if (outcome.kind != Run.THROWN) {
-      manners.note(calls.get(calls.size() - 1), outcome, run);
+      note(calls.get(calls.size() - 1), run);
       return true;
     }
-    String key = outcome == Run.VOID || isOfLaw != outcome.text.endsWith(".BrokenLaw") ? null : new Trial(run.thrown).key();
+    boolean isExcused = outcome == Run.VOID || outcome == Run.ENDLESS && holders.hasPassedBack;
+    String key = isExcused || isOfLaw != outcome.text.endsWith(".BrokenLaw") ? null : new Trial(run.thrown).key();
     Throwable thrown = run.thrown;
     boolean isNew = key != null && !examined.contains(key) && !keys.contains(key);
     Set<String> tried = isNew ? refusedBy.getOrDefault(key, Set.of()) : Set.of();
@@ -112,18 +120,34 @@ final class FailingWalks extends Walks {
   }
 
   private int needed(List<Term> walk, Run run, String key) {
-    Manners careful = new Manners();
+    begin(run);
     for (Term call : walk) {
-      Value outcome = careful.allow(call) ? run.step(call) : Run.VOID;
+      Value outcome = admits(call) ? run.step(call) : Run.VOID;
       if (outcome.kind == Run.THROWN) return outcome != Run.VOID && key.equals(new Trial(run.thrown).key()) ? run.outcomes.size() : 0;
-      careful.note(call, outcome, run);
+      note(call, run);
     }
     return 0;
   }
 
+  /** An index may be out of bounds only because an array is shorter than another, or than a number says. */
+  private boolean needsShortArray(List<Term> walk, Throwable thrown, String key) {
+    List<Term> arrays = Term.partsOf(walk);
+    double length = 0;
+    for (Term t : arrays) length = Math.max(length, t.kind == Term.Kind.LITERAL ? t.value.number() : t.operands.size());
+    arrays.removeIf(t -> t.kind != Term.Kind.CONTAINER || !t.name.startsWith("[") || t.name.length() > 2);
+    if (!(thrown instanceof IndexOutOfBoundsException) || arrays.isEmpty()) return false;
+    for (Term array : arrays) {
+      List<Term> elements = new ArrayList<>(array.operands);
+      for (int n = 0; elements.size() < Math.min(2 * length + 2, LONGEST_ARRAY); n++)
+        elements.add(array.operands.isEmpty() ? Term.literal(Value.of(array.name.charAt(1), 1)) : elements.get(n));
+      walk = Term.replaced(walk, t -> t.kind == Term.Kind.CONTAINER && t.name.equals(array.name) && t.operands.equals(array.operands), array.with(elements));
+    }
+    return needed(walk, version.begin(), key) == 0;
+  }
+
   @Override
   boolean end(List<Term> calls, Run run) {
-    if (isOfLaw && !calls.isEmpty()) {
+    if (isOfLaw && !calls.isEmpty() && holders.isOfCaller(calls.get(0))) {
       calls.add(lawOf(calls.get(0)));
       run.fuel *= 10;
       run.step(calls.get(calls.size() - 1));
@@ -135,7 +159,7 @@ final class FailingWalks extends Walks {
       if (least == null || !examined.add(key) || least.size() < SHORTEST && least.stream().noneMatch(t -> t.kind == Term.Kind.CHAIN)) continue;
       Run alone = version.fresh().begin();
       alone.fuel = Trial.LONG_FUEL;
-      if (needed(least, alone, key) != least.size()) continue;
+      if (needed(least, alone, key) != least.size() || needsShortArray(least, alone.thrown, key)) continue;
       Trial failure = new Trial(alone.thrown);
       Set<String> refusing = RefusingMembers.of(least, alone.thrown, this);
       if (!refusing.isEmpty() && refusedBy.putIfAbsent(key, refusing) == null) examined.remove(key);

@@ -7,6 +7,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,10 +16,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Gives generic types to the members that callers/members.hpp has chosen, and an order that is the same on each JVM. */
 final class Members {
   static final String HOLDER = "java/util/Objects.requireNonNull(Ljava/lang/Object;)Ljava/lang/Object;";
+  /** The producers of a type's own nest are drawn so many times as often as the factories of other classes. */
+  private static final int WEIGHT_OF_NEAR = 3;
 
   /** A constructor, a method or the read of a field, as a member of one type. */
   static final class Callable {
@@ -58,11 +62,13 @@ final class Members {
 
   final Class<?> key;
   private final Walks.Wish wish;
+  private final Bindings bindings;  // null: the variables of a generic method stand for keys
   private final Map<String, List<Callable>> known = new HashMap<>();
   private final Map<String, Callable> statics = new HashMap<>();
 
-  Members(Walks.Wish wish, Class<?> key) {
+  Members(Walks.Wish wish, Class<?> key, Bindings bindings) {
     this.wish = wish;
+    this.bindings = bindings;
     this.key = key;
   }
 
@@ -103,24 +109,38 @@ final class Members {
     return all;
   }
 
+  /** Returns the member with the type arguments under which it yields the wanted type, or a static method takes it. */
+  private Callable callable(Typed owner, Member m, Typed wanted) {
+    Map<TypeVariable<?>, Typed> given = new HashMap<>();
+    boolean isOfWanted = owner == wanted;
+    if (isOfWanted || m instanceof Constructor) wanted.matchClass(isOfWanted ? m.getDeclaringClass() : owner.raw, given);
+    if (m instanceof Method method && (!isOfWanted || Modifier.isStatic(m.getModifiers()))) {
+      wanted.match(method.getGenericReturnType(), given);
+      for (Type parameter : method.getGenericParameterTypes())
+        if (Typed.erased(parameter) == wanted.raw) wanted.match(parameter, given);
+    }
+    if (bindings != null && m instanceof Executable code) bindings.addOfMethod(code, given);
+    return new Callable(isOfWanted ? owner.with(given) : Typed.of(owner.raw, key, given), m, key);
+  }
+
   /** Finds the members with these names. Type arguments can give two of them one signature, and a call then runs the more specific. */
-  private List<Callable> named(Typed type, Set<String> names) {
+  private List<Callable> named(Typed type, Set<String> names, Typed wanted) {
     Map<String, Callable> all = new TreeMap<>();
     for (Member m : declaredBy(type.raw)) {
       if (m.isSynthetic() || !names.contains(nameOf(type.raw, m))) continue;
-      Callable c = new Callable(type, m, key);
+      Callable c = callable(type, m, wanted);
       List<String> erased = new ArrayList<>();
       for (Typed parameter : c.parameters) erased.add(parameter.raw.getName());
       all.merge(m.getName() + (m instanceof Field ? "" : erased), c,
           (first, later) -> first.member.getDeclaringClass().isAssignableFrom(m.getDeclaringClass()) ? later : first);
     }
     List<Callable> sorted = new ArrayList<>(all.values());
-    sorted.replaceAll(c -> c.hasReceiver() ? c : statics.computeIfAbsent(type + c.name, unused -> c));
+    sorted.replaceAll(c -> c.hasReceiver() ? c : statics.computeIfAbsent(c.owner + c.name + c.parameters + c.result, unused -> c));
     return sorted;
   }
 
   private List<Callable> of(Typed type) {
-    return named(type, wish.members.getOrDefault(nameOf(type.raw), Set.of()));
+    return named(type, wish.members.getOrDefault(nameOf(type.raw), Set.of()), type);
   }
 
   /** Returns the instance members of a declared type, without the defaults of the JDK that the object's class inherits. */
@@ -144,30 +164,36 @@ final class Members {
     });
   }
 
-  /** Returns the producers whose type arguments fit. A walk prefers those of the type's own nest. */
+  /** Returns the producers whose type arguments fit, those of the type's own nest first. If it has some, other classes add only their public factories. */
   List<Callable> producers(Typed type) {
     return known.computeIfAbsent("new " + type, unused -> {
-      Set<String> names = wish.producers.getOrDefault(nameOf(type.raw), Set.of());
-      Map<String, Class<?>> near = new TreeMap<>(), far = new TreeMap<>();
-      for (String name : names)
-        try {
-          Class<?> owner = Class.forName(name.substring(0, name.indexOf('.')).replace('/', '.'), false, type.raw.getClassLoader());
-          (owner.getNestHost() == type.raw.getNestHost() ? near : far).put(owner.getName(), owner);
-        } catch (ClassNotFoundException | LinkageError unusable) {
-          continue;
-        }
-      List<Callable> all = fitting(type, near.values(), names);
-      return all.isEmpty() ? fitting(type, far.values(), names) : all;
+      List<Callable> far = fitting(type), near = new ArrayList<>(far);
+      near.removeIf(c -> c.owner.raw.getNestHost() != type.raw.getNestHost());
+      if (near.isEmpty()) return far;
+      far.removeIf(c -> near.contains(c) || !(c.member instanceof Method) || !Modifier.isPublic(c.member.getModifiers()) || c.result.raw != type.raw);
+      List<Callable> all = new ArrayList<>(near);
+      boolean hasPublic = near.stream().anyMatch(c -> Modifier.isPublic(c.member.getModifiers()));
+      while (hasPublic && all.size() < WEIGHT_OF_NEAR * far.size()) all.addAll(near);
+      all.addAll(far);
+      return all;
     });
   }
 
-  private List<Callable> fitting(Typed type, Iterable<Class<?>> owners, Set<String> names) {
+  /** Returns each producer of the class once, whatever its type arguments. */
+  List<Callable> allProducers(Class<?> type) {
+    return known.computeIfAbsent("any " + type.getName(), unused -> fitting(new Typed(type, List.of())));
+  }
+
+  private List<Callable> fitting(Typed type) {
+    Set<String> names = wish.producers.getOrDefault(nameOf(type.raw), Set.of()), owners = new TreeSet<>();
+    for (String name : names) owners.add(name.substring(0, name.indexOf('.')).replace('/', '.'));
     List<Callable> all = new ArrayList<>();
-    for (Class<?> owner : owners)
+    for (String name : owners)
       try {
-        for (Callable c : named(owner == type.raw && !type.arguments.isEmpty() ? type : Typed.of(owner, key), names))
+        Class<?> owner = Class.forName(name, false, type.raw.getClassLoader());
+        for (Callable c : named(owner == type.raw && !type.arguments.isEmpty() ? type : Typed.of(owner, key), names, type))
           if (c.result.fits(type, key)) all.add(c);
-      } catch (LinkageError unusable) {
+      } catch (ClassNotFoundException | LinkageError | TypeNotPresentException unusable) {
         continue;
       }
     return all;

@@ -30,6 +30,9 @@ final class Operands {
   /** The values of the latest list that the object has computed, and did not get as arguments. */
   private final List<Value> offered = new ArrayList<>();
   private final Set<String> passed = new HashSet<>();
+  /** Of the innermost call on a result, or else of the outermost call, whose arguments are being drawn. */
+  private String member;
+  private Term receiver;
 
   Operands(Walk walk, Members members, Domain domain, Liberty liberty, Loops ranges) {
     this.walk = walk;
@@ -69,11 +72,25 @@ final class Operands {
     return term;
   }
 
-  /** Returns null, here and below, if there is no such term. */
-  Term call(Members.Callable c, Term receiver, int depth) {
+  /** Returns null, here and below, if there is no such term. A factory that needs a receiver gets a new one. */
+  Term call(Members.Callable c, Term on, int depth) {
+    String outerMember = member;
+    Term outerReceiver = receiver;
+    if (on != null || depth == 0) {
+      member = c.name;
+      receiver = on;
+    }
+    Term factory = on == null && c.hasReceiver() && depth < DEEPEST ? created(c.owner, Math.max(depth, 1) + 1) : null;
+    Term call = on == null && c.hasReceiver() && (factory == null || !factory.isCall()) ? null : withArguments(c, on != null ? on : factory, depth);
+    member = outerMember;
+    receiver = outerReceiver;
+    return call;
+  }
+
+  private Term withArguments(Members.Callable c, Term on, int depth) {
     List<Term> operands = new ArrayList<>();
-    if (receiver != null) operands.add(receiver);
-    boolean takesItsLike = receiver != null && c.member.getName().equals("equals") && c.parameters.size() == 1 && c.parameters.get(0).raw == Object.class;
+    if (on != null) operands.add(on);
+    boolean takesItsLike = on != null && c.member.getName().equals("equals") && c.parameters.size() == 1 && c.parameters.get(0).raw == Object.class;
     for (Typed type : c.parameters) {
       boolean isNull = !type.raw.isPrimitive() && (liberty == Liberty.NULL || domain.hasNull && kindOf(type.raw) != 0) && domain.below(6) == 0;
       operands.add(isNull ? Term.of(Term.Kind.NULL, type.raw, List.of()) : operand(takesItsLike ? c.owner : type, depth));
@@ -96,7 +113,7 @@ final class Operands {
     if (given != null) return given;
     List<Term> fitting = new ArrayList<>();
     for (Walk.Held one : walk.held)
-      if (one.call.callable.result.fits(type, members.key)) fitting.add(one.call.result());
+      if (one.call.callable.result.fits(type, members.key) && walk.mayPass(one, member, receiver)) fitting.add(one.call.result());
     Term made = depth >= DEEPEST || !fitting.isEmpty() && domain.below(4) < (Members.isOfProgram(raw) ? 3 : 1) ? null : created(type, depth + 1);
     if (made != null || !fitting.isEmpty()) return made != null ? made : domain.pick(fitting);
     // A chain of constructors has to end.
@@ -184,9 +201,8 @@ final class Operands {
     Term careless = liberty == Liberty.CALLBACKS ? callingBack(type.raw, c.result, depth) : null;
     if (careless != null) return careless;
     if (c.result.raw == void.class) {
-      Term list = liberty == Liberty.CALLBACKS && !observed.isEmpty() ? observed.get(0) : call(ofJdk(ArrayList.class, ""), null, depth);
-      if (first == 0 && liberty != Liberty.CALLBACKS || !observed.contains(list) && !walk.make(list)) return Term.of(Term.Kind.CONSTANT, type.raw, List.of());
-      if (!observed.contains(list)) observed.add(list);
+      Term list = first == 0 && liberty != Liberty.CALLBACKS ? null : observedList(depth);
+      if (list == null) return Term.of(Term.Kind.CONSTANT, type.raw, List.of());
       if (first == 0) return Term.of(Term.Kind.COLLECTS, type.raw, List.of(list.result(), literal('I', false)));
       return Term.of(Term.Kind.COLLECTS, type.raw, List.of(list.result()));
     }
@@ -198,12 +214,30 @@ final class Operands {
     return kindOf(c.result.raw) == 0 ? null : Term.of(Term.Kind.CONSTANT, type.raw, List.of(operand(c.result, depth)));
   }
 
-  /** Returns a lambda that calls a member of the instance. */
+  /** Returns the call that has made a list for a lambda to fill. The callbacks of a walk share one, which shows their order. */
+  private Term observedList(int depth) {
+    if (liberty == Liberty.CALLBACKS && !observed.isEmpty()) return observed.get(0);
+    Term list = call(ofJdk(ArrayList.class, ""), null, depth);
+    if (!walk.make(list)) return null;
+    observed.add(list);
+    return list;
+  }
+
+  /** Returns a call that adds the result of a query to an observed list. */
+  private Term reading(Walk.Held on, int depth) {
+    List<Members.Callable> queries = new ArrayList<>(on.members);
+    queries.removeIf(c -> c.writes || c.result.raw == void.class || kindOf(c.result.raw) == 0 || c.result.raw == Object.class);
+    Term query = queries.isEmpty() ? null : call(domain.pick(queries), on.call.result(), depth), list = query == null ? null : observedList(depth);
+    return list == null ? null : term(ofJdk(ArrayList.class, "add", Object.class), List.of(list.result(), query));
+  }
+
+  /** Returns a lambda that calls a member of the instance: a query, whose result it records, or any other. */
   private Term callingBack(Class<?> type, Typed result, int depth) {
-    if (walk.held.isEmpty() || depth > 1 || domain.below(3) == 0 || result.raw != void.class && kindOf(result.raw) == 0) return null;
+    if (walk.held.isEmpty() || depth > 1 || domain.below(4) == 0 || result.raw != void.class && kindOf(result.raw) == 0) return null;
     Walk.Held on = walk.held.get(0);
     Members.Callable c = on.members.isEmpty() ? null : walk.writerAmong(on.members);
-    Term call = c == null || c.member instanceof Field ? null : call(c, on.call.result(), depth);
+    Term call = domain.below(2) == 0 ? reading(on, depth) : null;
+    if (call == null && c != null && !(c.member instanceof Field)) call = call(c, on.call.result(), depth);
     return call == null ? null : Term.of(Term.Kind.CALLS_BACK, type, result.raw == void.class ? List.of(call) : List.of(call, operand(result, depth)));
   }
 }

@@ -17,6 +17,7 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** One run of a walk on one version. Each call has fuel of its own, and the run goes on after an exception. */
@@ -122,6 +123,12 @@ final class Run {
   long state() {
     Version.work += WORK_OF_STATE;
     return Fingerprint.of(objects);
+  }
+
+  /** Returns the nearest objects that one refers to, compared by identity. */
+  Set<Object> reachedFrom(Object o) {
+    Version.work += WORK_OF_STATE;
+    return Fingerprint.reachedFrom(o);
   }
 
   /** Runs no code of the program, so that a test which asserts less has the same effects. Later calls show the other objects. */

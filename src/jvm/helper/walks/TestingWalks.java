@@ -27,7 +27,7 @@ final class TestingWalks extends Walks {
   }
 
   @Override
-  void begin() {
+  void begin(Run run) {
     Branches.begin();
   }
 

@@ -48,7 +48,7 @@ final class Walk {
     List<Members.Callable> statics = members.staticsOf(subject), producers = members.producers(subject);
     int size = loops == null && given.isEmpty() ? aim.size() : 0, oneIn = focus.prefers(statics) ? 6 : 24;
     for (int tries = 0; tries < 2 * CALLS && !isOver; tries++) {
-      Held on = held.isEmpty() ? null : domain.below(2) == 0 ? held.get(0) : domain.below(2) == 0 ? held.get(held.size() - 1) : domain.pick(held);
+      Held on = receiver();
       boolean isStatic = on == null || on.members.isEmpty() || domain.below(oneIn) == 0;
       List<Members.Callable> all = !isStatic ? focus.of(on.members) : on == null && tries < HELD && !producers.isEmpty() ? producers : on == null ? statics : focus.of(statics);
       if (all.isEmpty()) continue;
@@ -63,6 +63,20 @@ final class Walk {
       if (aim.liberty == Liberty.ITERATION && !isStatic && run.result instanceof Iterator && !held.isEmpty()) iterate(on, held.get(held.size() - 1));
       operands.observe();
     }
+  }
+
+  /** Prefers the instance and the latest result. Returns null if no object may get a call. */
+  private Held receiver() {
+    List<Held> all = new ArrayList<>(held);
+    all.removeIf(one -> !aim.mayCall(one.call.result()));
+    if (all.isEmpty()) return null;
+    Held latest = all.get(all.size() - 1);
+    if (aim.staysWithIterators() && latest.object instanceof Iterator && domain.below(4) > 0) return latest;
+    return domain.below(2) == 0 ? all.get(0) : domain.below(2) == 0 ? latest : domain.pick(all);
+  }
+
+  boolean mayPass(Held one, String member, Term receiver) {
+    return aim.mayPass(one.call.result(), member, receiver);
   }
 
   /** Uses a new iterator, and replaces elements of its source meanwhile. Any other call on the source would end its use. */

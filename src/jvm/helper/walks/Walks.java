@@ -19,6 +19,8 @@ abstract class Walks implements Fuzzer.Job {
   private static final int WALKS_OF_SIZE = 8, LEAST_SIZE = 16, MOST_SIZE = 1024;
   /** One of so many walks is not aimed. The number shares no factor with the other periods. */
   private static final int WALKS_OF_UNAIMED = 7;
+  /** So many walks with keys are followed by one with type arguments from the program, if it suggests some. */
+  private static final int WALKS_OF_BOUND = 3;
 
   /** What jvm/fuzzer.cpp sends beside the aim. */
   static final class Wish {
@@ -38,6 +40,7 @@ abstract class Walks implements Fuzzer.Job {
     final Set<String> excluded = new HashSet<>();
     final Set<String> invariants = new TreeSet<>();
     boolean mayPassNull, isCareful;
+    long turn;
   }
 
   final Wish wish;
@@ -50,19 +53,24 @@ abstract class Walks implements Fuzzer.Job {
   boolean hasPersistentCall, hasInstance, hasRunEdit;
   private final List<String> kept = new ArrayList<>();
   private final Set<String> entered = new HashSet<>();
-  private final SplittableRandom random = new SplittableRandom(1), randomOfLong = new SplittableRandom(2);
+  private final SplittableRandom random, randomOfLong, randomOfBound;
   private final List<Members> members = new ArrayList<>();
+  private List<Typed> bound;
+  private int walksOfBound;
   private Domain domain;
   private volatile Set<String> branches;
-  private boolean isSaturated, isLong;
+  private boolean isSaturated, isLong, hasInstanceOfKeys;
 
   Walks(Wish wish) {
     this.wish = wish;
+    random = new SplittableRandom(3 * wish.turn + 1);
+    randomOfLong = new SplittableRandom(3 * wish.turn + 2);
+    randomOfBound = new SplittableRandom(3 * wish.turn + 3);
     version = new Version(wish.before, null, wish.restrictions.assumed).fresh();
     Probes.forgetEdges();
   }
 
-  abstract void begin();
+  abstract void begin(Run run);
 
   abstract boolean admits(Term call);
 
@@ -71,6 +79,21 @@ abstract class Walks implements Fuzzer.Job {
 
   /** Returns whether further walks follow in this request. */
   abstract boolean end(List<Term> calls, Run run);
+
+  /** The walk may make a call on this result. */
+  boolean mayCall(Term result) {
+    return true;
+  }
+
+  /** The walk may pass this result to the member. The receiver is null unless it is a result too. */
+  boolean mayPass(Term result, String member, Term receiver) {
+    return true;
+  }
+
+  /** A new iterator gets most of the next calls, since any other call would end its use. */
+  boolean staysWithIterators() {
+    return false;
+  }
 
   boolean hasOrdinaryValues() {
     return false;
@@ -145,34 +168,45 @@ abstract class Walks implements Fuzzer.Job {
     kept.clear();
     if (subject == null) {
       subject = version.type("L" + of + ";");
-      for (Class<?> key : List.of(Integer.class, String.class)) members.add(new Members(wish, key));
+      Bindings bindings = new Bindings(wish);
+      for (Class<?> key : List.of(Integer.class, String.class)) members.add(new Members(wish, key, bindings));
+      bound = bindings.ofClass(subject);
     }
     for (boolean goesOn = true; goesOn && Version.work < most && !isStopped && !isDone(); number++) {
       if (number % WALKS_OF_DOMAIN == 0) domain = new Domain(random, wish.constants, hasOrdinaryValues(), wish.mayPassNull);
       Members api = members.get(number / WALKS_OF_DOMAIN % 5 == 4 ? 1 : 0);
-      isLong = false;
-      goesOn = walk(api, domain, null, List.of());
-      isLong = goesOn && (number + 1) % walksOfLong() == 0 && (repeatsAnyCall() || hasPersistentCall);
-      if (isLong) {
-        Domain own = new Domain(randomOfLong, wish.constants, hasOrdinaryValues(), false);
-        goesOn = walk(api, own, new Loops(wish.constants, own), List.of());
-      }
-      isSaturated = number > 3 * latest + (entered.isEmpty() ? WALKS_RUN_TWICE : PATIENCE);
+      boolean needsBound = !bound.isEmpty() && number >= WALKS_OF_BOUND && !hasInstanceOfKeys;
+      // The keys get some further tries, since only strings or rare values may build an instance.
+      if (!needsBound || number % WALKS_OF_BOUND == 0) goesOn = shortAndLong(Typed.of(subject, api.key), api, domain, randomOfLong);
+      if (goesOn && !isDone() && (needsBound || !bound.isEmpty() && number % WALKS_OF_BOUND == WALKS_OF_BOUND - 1))
+        goesOn = shortAndLong(bound.get(walksOfBound++ % bound.size()), api, new Domain(randomOfBound, wish.constants, hasOrdinaryValues(), wish.mayPassNull), randomOfBound);
+      isSaturated = number > 3 * latest + (entered.isEmpty() ? WALKS_RUN_TWICE + bound.size() : PATIENCE);
     }
     branches = branches();
   }
 
+  /** Makes one walk, and a long one if that is due. Returns whether further walks follow in this request. */
+  private boolean shortAndLong(Typed type, Members api, Domain values, SplittableRandom ofLong) {
+    isLong = false;
+    boolean goesOn = walk(type, api, values, null, List.of());
+    isLong = goesOn && (number + 1) % walksOfLong() == 0 && (repeatsAnyCall() || hasPersistentCall);
+    if (!isLong) return goesOn;
+    Domain own = new Domain(ofLong, wish.constants, hasOrdinaryValues(), false);
+    return walk(type, api, own, new Loops(wish.constants, own), List.of());
+  }
+
   /** The walk begins with the given calls. Returns whether further walks follow in this request. */
-  private boolean walk(Members api, Domain values, Loops loops, List<Term> given) {
+  private boolean walk(Typed type, Members api, Domain values, Loops loops, List<Term> given) {
     Run run = version.begin();
-    begin();
+    begin(run);
     Walk walk = new Walk(this, api, values, run, loops);
-    walk.draw(Typed.of(subject, api.key), given);
+    walk.draw(type, given);
+    hasInstanceOfKeys |= !bound.contains(type) && !walk.held.isEmpty();
     hasInstance |= !walk.held.isEmpty();
     boolean goesOn = end(walk.calls, run);
     if (!isLong && number < WALKS_RUN_TWICE && !version.begin().all(walk.calls).endsLike(version.begin().all(walk.calls))) noteStaticState(walk.calls);
     Version.work += WORK_OF_WALK;
-    return goesOn && (walk.unrolled.isEmpty() || walk(api, values, null, walk.unrolled));
+    return goesOn && (walk.unrolled.isEmpty() || walk(type, api, values, null, walk.unrolled));
   }
 
   /** A walk has ended in another way than before. Returns whether static state may be the cause, and not chance. */
