@@ -17,6 +17,7 @@ class Subject:
     entries: tuple[str, ...]  # insertion, and deletion if there is one
     fields: tuple[str, ...]  # besides key, left, right and root
     is_large: str  # a test in the subject's language, with holes for a node and a threshold
+    is_valid: str  # Java: each pass of the checker accepts the subtree t, on its widest arguments
     thresholds: tuple[int, ...] = (12, 300)
 
     @property
@@ -27,6 +28,10 @@ class Subject:
     def is_java(self) -> bool:
         return self.source.suffix == ".java"
 
+    @property
+    def node_fields(self) -> list[str]:
+        return [field for field in ("key", "left", "right", *self.fields) if field != "count"]
+
     @cached_property
     def text(self) -> str:
         return self.source.read_text()
@@ -36,14 +41,19 @@ def exceeds(field: str) -> str:
     return f"(({{node}} != null) and (({{node}} $ {field}) > {{threshold}}))"
 
 
+ANY_KEY = "Long.MIN_VALUE, Long.MAX_VALUE"
 SUBJECTS = [
-    Subject("sized.javalite", ("insert", "delete"), ("size",), exceeds("size")),
-    Subject("avl.javalite", ("insert", "delete"), ("height",), exceeds("height"), (4, 9)),
-    Subject("left-leaning.javalite", ("insert", "delete-min"), ("size", "red"), exceeds("size")),
-    Subject("heap.javalite", ("insert", "delete-min"), ("rank", "parent"), exceeds("rank"), (3, 6)),
-    Subject("CountedTree.java", ("insert", "delete"), ("count",), "count > {threshold}"),
-    Subject("AvlTree.java", ("insert", "delete"), ("height",), "{node} != null && {node}.height > {threshold}", (4, 9)),
-    Subject("RedBlackTree.java", ("insert",), ("red", "parent"), "nodes({node}) > {threshold}"),
+    Subject("sized.javalite", ("insert", "delete"), ("size",), exceeds("size"), f"within(t, {ANY_KEY})"),
+    Subject("avl.javalite", ("insert", "delete"), ("height",), exceeds("height"), "sorted(t, null, null) && balanced(t)", (4, 9)),
+    Subject("left-leaning.javalite", ("insert", "delete-min"), ("size", "red"), exceeds("size"),
+            f"within(t, {ANY_KEY}) && black_height(t) >= 0"),
+    Subject("heap.javalite", ("insert", "delete-min"), ("rank", "parent"), exceeds("rank"),
+            "hangs(t, t.parent, Integer.MIN_VALUE)", (3, 6)),
+    Subject("CountedTree.java", ("insert", "delete"), ("count",), "count > {threshold}", f"within(t, {ANY_KEY})"),
+    Subject("AvlTree.java", ("insert", "delete"), ("height",), "{node} != null && {node}.height > {threshold}",
+            "sorted(t, null, null) && levels(t) >= 0", (4, 9)),
+    Subject("RedBlackTree.java", ("insert",), ("red", "parent"), "nodes({node}) > {threshold}",
+            f"hangs(t, t.parent, {ANY_KEY})"),
 ]
 
 

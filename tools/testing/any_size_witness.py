@@ -32,8 +32,7 @@ class Witness:
             row = dict(zip(COLUMNS, self.cells[index * len(COLUMNS):(index + 1) * len(COLUMNS)]))
             values: dict[str, object] = {"key": row["key"], "red": row["red"] == 1}
             values |= {link: None if row[link] < 0 else f"n{row[link]}" for link in ("left", "right", "parent")}
-            fields = [field for field in ("key", "left", "right", *mutant.subject.fields) if field != "count"]
-            nodes[f"n{index}"] = {field: values.get(field, row["number"]) for field in fields}
+            nodes[f"n{index}"] = {field: values.get(field, row["number"]) for field in mutant.subject.node_fields}
         return nodes
 
     def heap_literal(self, mutant: Mutant) -> str:
