@@ -5,6 +5,7 @@
 #include <heapsum/lower/lower.hpp>
 #include <heapsum/lower/origin.hpp>
 
+#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/keeping.hpp>
 #include "hash_codes.hpp"
 
@@ -188,7 +189,8 @@ Scenario scenario_of(const JavaView& view, const semantics::InputHeap& input) {
                               value_of(input.arguments[i], kind_of(type.kind))});
   }
   for (const syntax::ExprId assertion : program.keeping.assertions)
-    scenario.kept.push_back(kept_by(view, assertion));
+    if (!syntax::implied_by(program[syntax::invariant_call(program, assertion).target]))
+      scenario.kept.push_back(kept_by(view, assertion));
   return scenario;
 }
 

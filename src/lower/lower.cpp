@@ -20,6 +20,7 @@
 #include "contracts/freshness.hpp"
 #include "contracts/initialised.hpp"
 #include "deferral.hpp"
+#include "implied.hpp"
 #include "invariants.hpp"
 #include "jobs.hpp"
 #include "program/whole_input.hpp"
@@ -277,6 +278,9 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   world.entry.start_with_new(program);
   if (start.input_use == InputUse::counted)
     names.facts_of_whole_input = assume_facts_of_whole_input(program, world.kept.readers());
+  if (start.keeps) drop_unused_elements(names);
+  if (auto wrong = add_implied({world, start, names, entry.value()}, program, assumed))
+    return Failure{*std::move(wrong)};
   if (const auto wrong =
           syntax::assume_all(program, assumed, start.unfit, with_outer_fields(start.keeps, names)))
     return Failure{refused(*wrong)};

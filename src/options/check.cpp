@@ -97,6 +97,8 @@ void settle_keeping(const CLI::App& check, Check& into) {
   into.how.excuses_refusals = fail_on == nullptr || fail_on->count() == 0;
   into.what.keeps->may_excuse_errors = into.how.failing || !into.how.ignored.empty();
   const auto is_given = [&](const char* name) { return check.count(name) > 0; };
+  if (!is_given("--elements") && programs::may_be_java(into.what.program))
+    use_lawful_elements(check, into.what);
   if (std::ranges::any_of(std::array{"--invariant", "--k", "--unwind"}, is_given)) return;
   into.how.raises_for_keeps = into.how.is_raising_brief;
   // The other options would not go with unfolding.
@@ -222,6 +224,7 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
                       : "the entry's class; for Java, every class of the file");
   add_merge(check, into.how.how);
   add_invariant(check, into.how.how);
+  add_tree(check, into.what);
   check.add_flag_callback(
       "--keeps", [&into] { into.what.keeps.emplace(); },
       "Check that each method keeps the invariants of --assume-method: assert them wherever a "

@@ -228,6 +228,12 @@ void add_invariant(CLI::App& command, task::Settings& into) {
              "its levels\nauto: try run and search at small bounds, and take the cheaper one");
 }
 
+void add_tree(CLI::App& command, programs::Wanted& into) {
+  command.add_flag("--assume-tree", into.assumes_tree,
+                   "Also assume that no node is reached twice along the links that the invariant "
+                   "of --assume-method descends. Parents, tails and arguments may still alias");
+}
+
 namespace {
 
 void check_unfolding(const programs::Wanted& what, const task::Settings& how) {
@@ -254,6 +260,9 @@ void check_unfolding(const programs::Wanted& what, const task::Settings& how) {
 
 void check_invariant(const programs::Wanted& what, task::Settings& how) {
   using task::Invariant;
+  if (what.assumes_tree && what.assumed.empty())
+    throw CLI::ValidationError(
+        "--assume-tree: no invariant is assumed\n  hint: --assume-method C.m names it");
   if (how.invariant == Invariant::run) return;
   const std::string flag = fmt::format("--invariant {}", task::word(how.invariant));
   if (what.assumed.empty())

@@ -104,6 +104,8 @@ void add_output(CLI::App& command, std::string& into);
 void add_mode(CLI::App& command, task::Mode& into, Modes modes);
 /// --invariant. check_invariant refuses what does not go with it, and makes of guard what it stands for.
 void add_invariant(CLI::App& command, task::Settings& into);
+void use_lawful_elements(const CLI::App& command, programs::Wanted& into);
+void add_tree(CLI::App& command, programs::Wanted& into);
 void check_invariant(const programs::Wanted& what, task::Settings& how);
 /// Returns the bounds that --bounds auto may raise. A scope says how large heaps are.
 task::BoundKinds bounds_not_given(const CLI::App& command);

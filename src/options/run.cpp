@@ -81,6 +81,7 @@ void add_exploration(CLI::App& run, Run& into) {
   add_merge(run, into.how);
   add_sets(run, into.how);
   add_invariant(run, into.how);
+  add_tree(run, into.what);
   add_contracts(run, into.what);
   add_whole(run, "--max-paths", into.how.budget.max_paths, "Stop after N paths",
             {0, kGreatestCount});

@@ -271,6 +271,7 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
   for (const std::string& m : wanted_.assumed)
     start.assumed.push_back(whole_entry(m, class_of_invariant(m, in, beside_, classes_), classes_));
   start.keeps = wanted_.keeps;
+  start.assumes_tree = wanted_.assumes_tree;
   for (const Contracted& file : contracted_)
     if (method != nullptr && file.is_specification() && &file != contracts_of(owner))
       std::ranges::move(invariants_of_arguments(file, *method, classes_),

@@ -143,15 +143,16 @@ std::string load_error(const std::vector<Diagnostic>& wrong, const Source& sourc
 Result<Target, std::string> javalite_target(const Wanted& wanted, const Source& source,
                                             const std::string& entry, Unfit unfit) {
   const auto contracts = contracts_of(wanted);
-  auto program = syntax::load(source, entry, wanted.assumed, unfit, contracts, wanted.keeps);
+  auto program = syntax::load(source, entry, wanted.assumed, unfit, contracts, wanted.keeps,
+                              wanted.assumes_tree);
   if (!program) return Failure{load_error(program.error(), source, wanted)};
   Target target{.file = wanted.program, .program = std::move(program).value()};
   target.assumed = assumed_of(target.program, wanted);
   if (std::string wrong = set_regions(target, wanted.regions); !wrong.empty())
     return Failure{std::move(wrong)};
   if (target.program.by_contract.empty()) return target;
-  auto code =
-      syntax::load(source, entry, wanted.assumed, unfit, syntax::ByContract{}, wanted.keeps);
+  auto code = syntax::load(source, entry, wanted.assumed, unfit, syntax::ByContract{}, wanted.keeps,
+                           wanted.assumes_tree);
   if (!code) return Failure{rendered(code.error(), source)};
   target.code = std::make_shared<const syntax::Program>(std::move(code).value());
   return target;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <numeric>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -11,6 +12,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/parse.hpp>
 #include <heapsum/syntax/standard.hpp>
 
@@ -272,9 +274,16 @@ std::optional<Refusal> assume_all(Program& program, const std::vector<std::strin
                                   Unfit unfit, const std::optional<Keeps>& keeps) {
   const std::vector<bool> is_asserted =
       keeps ? keep_all(program, invariants, *keeps) : std::vector<bool>(invariants.size());
-  for (std::size_t i = 0; i < invariants.size(); ++i) {
+  // The last wrapper runs first. The shape and the sentinel prune inputs, and the keys are best read in a valid structure.
+  std::vector<std::size_t> order(invariants.size());
+  std::iota(order.begin(), order.end(), 0);
+  std::ranges::stable_partition(order, [&](std::size_t i) {
+    const std::optional<Implied> kind = implied_by(invariants[i]);
+    return kind == Implied::keys || kind == Implied::elements;
+  });
+  for (const std::size_t i : order) {
     auto wrong = assume_one(program, invariants[i], keeps.value_or(Keeps{}).outer_fields);
-    if (!wrong || (wrong->is_unfit && is_asserted[i])) continue;
+    if (!wrong || (wrong->is_unfit && (is_asserted[i] || implied_by(invariants[i])))) continue;
     if (!wrong->is_unfit || unfit == Unfit::wrong) return wrong;
     program.unfit.push_back(i);
   }

@@ -2,6 +2,7 @@
 #include <heapsum/syntax/keeping.hpp>
 
 #include <heapsum/base/check.hpp>
+#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/reach.hpp>
 
 #include "classes/declared.hpp"
@@ -132,7 +133,8 @@ std::vector<bool> keep_all(Program& program, const std::vector<std::string>& inv
   std::vector<bool> is_asserted(invariants.size());
   const auto entry = declared_method(program, program.entry_class, program.entry_method);
   if (!entry) return is_asserted;
-  program.keeping.invariants = invariants;
+  std::ranges::copy_if(invariants, std::back_inserter(program.keeping.invariants),
+                       [](const std::string& invariant) { return !implied_by(invariant); });
   program.keeping.own_assumptions = assumptions_outside_libraries(program);
   Keeper keeper(program, *entry, keeps);
   for (std::size_t i = 0; i < invariants.size(); ++i)

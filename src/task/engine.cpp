@@ -89,7 +89,7 @@ Engine::Engine(const Task& task, guard::Terms& terms, const solver::ChainOptions
             solver_for(task.explored_program(), task.settings, of_machine(task), terms, options);
         if (!task.unfolded) return plain;
         auto unfolding =
-            unfold::make_unfolder({task.program(), task.unfolded->plan, terms}, std::move(plain),
+            unfold::make_unfolder({task.program(), *task.unfolded->plan, terms}, std::move(plain),
                                   {task.bounds.k, options.limits, std::move(is_out_of_work)});
         unfolder = unfolding.get();
         return unfolding;

@@ -5,6 +5,7 @@
 
 #include <heapsum/programs/deadline.hpp>
 #include <heapsum/syntax/assumptions.hpp>
+#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/keeping.hpp>
 
 #include "strategy.hpp"
@@ -23,9 +24,7 @@ bool has_arrays(const syntax::Program& program) {
       program.classes, [](const syntax::Class& c) { return c.kind == syntax::Class::Kind::array; });
 }
 
-}  // namespace
-
-/// An invariant cannot tell whether the characters of a Java string are shared.
+/// True if regions or unshared fields keep references apart. An invariant cannot tell whether the characters of a Java string are shared.
 bool limits_aliases(const syntax::Program& program) {
   const auto is_unshared = [&](const syntax::Field& f) {
     if (!f.is_sole) return false;
@@ -38,8 +37,6 @@ bool limits_aliases(const syntax::Program& program) {
            return std::ranges::any_of(c.fields, is_unshared);
          });
 }
-
-namespace {
 
 Task with_strategy(Task task, Invariant strategy) {
   task.settings.invariant = strategy;
@@ -88,6 +85,8 @@ report::Options shown_options(const Task& task) {
     shown.invariant = word(task.settings.invariant);
   shown.why_not_unfolded = task.why_not_unfolded;
   shown.keeps_invariants = syntax::keeps_invariants(task.program());
+  for (const syntax::MethodId m : syntax::implied_invariants(task.program()))
+    shown.implied.push_back(syntax::meaning_of(task.program(), m));
   shown.k = bounded(task.bounds.k);
   shown.unwind = bounded(task.bounds.unwind);
   shown.scope = limits.scope;

@@ -9,27 +9,46 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/deferred.hpp>
 #include <heapsum/syntax/assumptions.hpp>
+#include <heapsum/syntax/keeping.hpp>
+#include <heapsum/task/folding.hpp>
 #include <heapsum/task/larger_inputs.hpp>
+#include <heapsum/unfold/any_size.hpp>
+
+#include "initializers.hpp"
 
 namespace heapsum::task {
+
+unfold::Names names_of(const report::FrontEnd& source) {
+  return {[&](syntax::MethodId m) { return source.method_name(m); },
+          [&](syntax::ClassId of, syntax::FieldSlot f) { return source.field_name(of, f); },
+          [&](const std::string& name) { return source.variable_name(name); }};
+}
+
+Result<unfold::Plan, std::string> plan_of(const programs::Target& target) {
+  const auto source = target.front_end();
+  syntax::Roles roles = source->roles();
+  add_initial_state(target.program, roles);
+  auto plan = unfold::plan_of(target.program, std::move(roles));
+  if (plan) return std::move(plan).value();
+  std::vector<std::string> obstacles;
+  for (const unfold::Misfit& misfit : plan.error()) {
+    const report::PlaceInSource at = report::describe(*source, misfit.where);
+    obstacles.push_back(unfold::sentence_of(misfit, names_of(*source).method) +
+                        (at.line == 0 ? "" : " at " + report::shown(at)));
+  }
+  return Failure{fmt::format("{}", fmt::join(obstacles, ", and "))};
+}
+
 namespace {
 
 Result<unfold::Plan, std::string> plan_for(const Task& task) {
   const syntax::Program& program = task.program();
-  if (limits_aliases(program))
-    return Failure{std::string("the program has regions or unshared fields")};
+  if (!program.regions.empty()) return Failure{std::string("the program has regions")};
   semantics::Bounds bounds = task.bounds;
   bounds.k = semantics::kUnbounded;
   if (const std::string_view need = semantics::deferred::obstacle(program, bounds); !need.empty())
     return Failure{fmt::format("the program needs listed sets, for {}", need)};
-  const auto source = task.target.front_end();
-  auto plan = unfold::plan_of(program, source->roles());
-  if (plan) return std::move(plan).value();
-  const unfold::Misfit& misfit = plan.error();
-  const std::string subject = misfit.pass ? source->method_name(*misfit.pass) : "the method";
-  const report::PlaceInSource at = report::describe(*source, misfit.where);
-  return Failure{fmt::format("{} {}{}", subject, misfit.reason,
-                             at.line == 0 ? "" : " at " + report::shown(at))};
+  return plan_of(task.target);
 }
 
 /// A reference has a class that is never new there only as an alias of an object that was read. The trace lacks the objects that
@@ -37,7 +56,7 @@ Result<unfold::Plan, std::string> plan_for(const Task& task) {
 void admit_objects_of_invariant(Unfolded& unfolded) {
   syntax::Program& body = unfolded.body;
   std::set<syntax::ClassId> read;
-  for (const auto& [owner, slot] : unfolded.plan.fields)
+  for (const auto& [owner, slot] : unfolded.plan->fields)
     if (const syntax::Type type =
             syntax::field(body, syntax::ClassId(owner), syntax::FieldSlot(slot)).type.resolved;
         type.kind == syntax::Type::Kind::object)
@@ -63,14 +82,20 @@ Task with_unfolding(Task task) {
     return task;
   }
   auto plan = plan_for(task);
-  if (settings.is_strategy_free && (!plan || plan.value().recursions.empty())) {
+  if (settings.is_strategy_free &&
+      (!plan || plan.value().recursions.empty() || plan.value().reads_bits)) {
     settings.invariant = Invariant::run;
     return task;
   }
   if (plan) {
     settings.merge = explore::Merge::none;
-    Unfolded unfolded{syntax::without_assumptions(task.program()), std::move(plan).value()};
-    for (const syntax::MethodId m : unfolded.plan.invariants)
+    unfold::Plan found = std::move(plan).value();
+    if (syntax::keeps_invariants(task.program()) && unfold::lacks_footprints(task.program(), found))
+      found.is_tree =
+          unfold::admits_only_trees(task.program(), found, names_of(*task.target.front_end()));
+    Unfolded unfolded{syntax::without_assumptions(task.program()),
+                      std::make_shared<const unfold::Plan>(std::move(found))};
+    for (const syntax::MethodId m : unfolded.plan->invariants)
       unfolded.body.methods[m.index()].is_folded = true;
     admit_objects_of_invariant(unfolded);
     task.unfolded = std::make_shared<const Unfolded>(std::move(unfolded));
@@ -88,7 +113,7 @@ Task with_unfolding(Task task) {
 explore::Keep confirming(const Task& task, unfold::Unfolder& unfolder) {
   // Even a path without a folded call may rest on a range, which holds only within the levels.
   const bool is_bounded =
-      task.bounds.k != semantics::kUnbounded && !task.unfolded->plan.recursions.empty();
+      task.bounds.k != semantics::kUnbounded && !task.unfolded->plan->recursions.empty();
   return [&unfolder, is_bounded](semantics::Config& c, explore::Result& note) {
     note.heaps_left_out |= is_bounded;
     if (!c.ended() || c.outcome().kind == semantics::OutcomeKind::infeasible) return true;
@@ -101,10 +126,7 @@ explore::Keep confirming(const Task& task, unfold::Unfolder& unfolder) {
 void add_folded(const Task& task, unfold::Unfolder& unfolder, const semantics::Config& ended,
                 report::PathFinding& path) {
   const auto source = task.target.front_end();
-  const unfold::Folded folded = unfolder.folded(
-      ended, {[&](syntax::MethodId m) { return source->method_name(m); },
-              [&](syntax::ClassId of, syntax::FieldSlot f) { return source->field_name(of, f); },
-              [&](const std::string& name) { return source->variable_name(name); }});
+  const unfold::Folded folded = unfolder.folded(ended, names_of(*source));
   for (const auto* calls : {&folded.calls, &folded.rechecks})
     for (const auto& [method, arguments, guard, result, levels] : *calls)
       path.folded.push_back({method, arguments, guard, result, levels, calls == &folded.rechecks});

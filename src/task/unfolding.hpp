@@ -7,9 +7,6 @@
 
 namespace heapsum::task {
 
-/// True if regions or unshared fields keep references apart, which only the machine knows.
-bool limits_aliases(const syntax::Program& program);
-
 /// Returns the task with a plan, or else with the strategy `guard` and the reason for that.
 Task with_unfolding(Task task);
 

@@ -47,6 +47,9 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
     return traces_.next_hit(trace, t, w);
   }
   Answer admits(Trace& trace, std::span<const Fact> facts) override {
+    const bool is_alias =
+        facts.size() == 1 && facts[0].form == Fact::Form::is && facts[0].a != facts[0].b;
+    if (is_reporting_ && is_alias && is_invalid_alias(trace, facts[0])) return Answer::unsat;
     return traces_.admits(trace, facts);
   }
   Answer exceeds_bounds(Trace& trace) override { return traces_.exceeds_bounds(trace); }
@@ -224,6 +227,17 @@ class TraceUnfolder final : public Unfolder, public guard::TraceOracle {
     limits.budget.account = nullptr;
     return in_session(reporting_, {{limits_.levels, limits}, for_reports_, trace},
                       std::move(otherwise), ask);
+  }
+
+  /// A printed heap offers only the aliases that a valid input may have.
+  bool is_invalid_alias(const Trace& trace, const Fact& alias) {
+    return reported(trace, false, [&](Session& s) {
+      const Scope scope(s.facts);
+      const Expr a = s.mirror.reference(alias.a), b = s.mirror.reference(alias.b);
+      for (const Expr& one : {a, b})
+        if (!is(one, s.logic.null)) s.calls.wake(one);
+      return s.facts.refutes(s.logic.same(a, b));
+    });
   }
 
   /// The order of the queries depends on the test alone, since a path without any valid input refutes both sides.

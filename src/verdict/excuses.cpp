@@ -17,6 +17,10 @@ std::string_view risk_of(const report::Defect& d, const Assessment& method) {
   if (method.rests_on_states) return {};
   // A proof leaves out the source locations of defects, whoever calls them and with whatever arguments.
   if (!method.is_proved) return {};
+  // The proof on trees covers the calls without that null apart from those with it.
+  if (d.label == Label::null_argument && !d.kept.refusal.empty() && method.induction &&
+      method.induction->is_on_trees)
+    return {};
   if (!d.is_known && d.label == Label::null_argument)
     return "may fail without a null argument beyond the bounds";
   const bool is_in_callee = d.cause && d.cause->stack.size() > 1 && !d.cause->is_by_throw;

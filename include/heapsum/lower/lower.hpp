@@ -164,6 +164,7 @@ struct Start {
   bool has_lawful_elements = false;          // --elements lawful
   std::vector<std::string> named_classes{};  // as in programs::Wanted
   std::optional<syntax::Keeps> keeps{};      // lowering adds the fields of outer objects
+  bool assumes_tree = false;                 // --assume-tree
 };
 
 /// A method can be called on an object of the class; of an abstract one that is a stub, if there can be one.

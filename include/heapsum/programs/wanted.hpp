@@ -60,6 +60,7 @@ struct Wanted {
   bool has_lawful_elements = false;  // --elements lawful
   /// The classes that --scope or a heap file names, as they are written. They stay inputs beside lawful elements.
   std::vector<std::string> named_classes{};
+  bool assumes_tree = false;  // --assume-tree
 };
 
 /// Foo.class, Foo.java, or the name of a class, p.Foo, where there is no file of that name.

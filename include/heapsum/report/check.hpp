@@ -79,6 +79,7 @@ struct KeptFacts {
   std::optional<Breakage> breakage{};  // the defect is the broken invariant
   std::string refusal{};  // why the throw is the method's way to refuse a call; empty: it is not
   bool needs_inner_fields = false;  // the failing run reads a field of an inner object
+  std::string implied{};  // the generated method, if the broken invariant is an implied one
 };
 
 /// A failing run: the input that leads to it, and what that input has in common with all that do.
@@ -155,6 +156,7 @@ struct Induction {
   bool is_on_trees = false;
   std::string open_on_trees{};  // why there is no such proof; empty if none was tried
   std::set<TrustedFact> trusted{};
+  std::vector<std::string> passes{}, other_passes{};  // on trees, if the proof leaves some out
 };
 
 /// The prover's own result, whatever the search found. A verdict that rests on it has an Induction that shows all.
@@ -192,6 +194,7 @@ struct MethodCheck {
   std::optional<Proof> proof{};                 // none: the prover did not run
   std::optional<StateSearch> states{};          // none: the search of states did not run
   std::string uncovered{};  // with --keeps: a small valid input that a bound has cut, as a sentence
+  bool has_other_passes = false;  // of an unfolded invariant, with bounds of their own
 
   [[nodiscard]] Verdict gate() const { return apart_from_excused.value_or(verdict); }
   /// Only a verdict that claims safety lists its unreached lines.

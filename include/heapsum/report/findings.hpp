@@ -276,8 +276,9 @@ struct Options {
   std::optional<double> timeout_seconds;
   std::optional<std::uint64_t> max_work{};
   bool has_lawful_elements = false;
-  std::string why_not_unfolded{};  // where another strategy has taken over
-  bool keeps_invariants = false;   // they are asserted after the method
+  std::string why_not_unfolded{};      // where another strategy has taken over
+  bool keeps_invariants = false;       // they are asserted after the method
+  std::vector<std::string> implied{};  // what is assumed beside them: "a tree along left and right"
 };
 
 /// A question to the solver that took long.

@@ -12,7 +12,10 @@
 #include <heapsum/report/findings.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/semantics/input_heap.hpp>
-#include <heapsum/syntax/roles.hpp>
+
+namespace heapsum::syntax {
+struct Roles;
+}
 
 namespace heapsum::report {
 
@@ -88,7 +91,7 @@ class FrontEnd {
   /// Returns advice on the inputs for a run that a limit has stopped; empty if there is none.
   [[nodiscard]] virtual std::string advice_on_inputs() const { return {}; }
   /// Returns the generated parts that an unfolded invariant may pass over.
-  [[nodiscard]] virtual syntax::Roles roles() const { return {}; }
+  [[nodiscard]] virtual syntax::Roles roles() const;
   /// Returns what a concrete run has printed.
   [[nodiscard]] virtual Output output_of(const semantics::Config&) const { return {}; }
 

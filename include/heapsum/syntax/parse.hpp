@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -50,6 +51,7 @@ struct Keeps {
   std::map<std::string, std::string>
       outer_fields{};              // by inner class: the field of its outer object
   bool may_excuse_errors = false;  // so they are asserted after a run-time error too
+  std::set<std::string> unkept{};  // implied invariants (implied.hpp) that some method breaks
 };
 
 /// "C.m" instead of the program's own entry point. Where they are empty, the program's own. `assumed`: as for
@@ -59,9 +61,10 @@ Result<Program, Diagnostics> load(Source source, const std::string& entry = {},
                                   const std::vector<std::string>& assumed = {},
                                   Unfit unfit = Unfit::wrong,
                                   const std::optional<ByContract>& contracts = {},
-                                  const std::optional<Keeps>& keeps = {});
+                                  const std::optional<Keeps>& keeps = {},
+                                  bool assumes_tree = false);
 
-/// All of them, in order; those that say nothing of the entry are noted in the program.
+/// All of them, in order; those that say nothing of the entry are noted in the program. Those of implied.hpp come last.
 std::optional<Refusal> assume_all(Program& program, const std::vector<std::string>& invariants,
                                   Unfit unfit, const std::optional<Keeps>& keeps = {});
 

@@ -16,7 +16,10 @@
 #include <heapsum/report/findings.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 #include <heapsum/task/settings.hpp>
-#include <heapsum/unfold/plan.hpp>
+
+namespace heapsum::unfold {
+struct Plan;
+}
 
 namespace heapsum::task {
 
@@ -34,7 +37,7 @@ struct SearchedFor {
 /// A program whose invariant is unfolded: its entry without the assumptions, and their recursions.
 struct Unfolded {
   syntax::Program body;
-  unfold::Plan plan;
+  std::shared_ptr<const unfold::Plan> plan;
 };
 
 struct Task {

@@ -21,8 +21,8 @@ namespace heapsum::unfold {
 /// Sizes wrap, so most proofs need a bound on the number of nodes.
 inline constexpr unsigned kBitsOfNodes = 28;
 
-/// A throw that the proof may leave open.
-enum class Refusal : std::uint8_t { on_any_input, on_empty_input };
+/// A throw, or a dereference of a null argument, that the proof may leave open.
+enum class Refusal : std::uint8_t { on_any_input, on_empty_input, on_null_argument };
 using Refusals = std::map<syntax::ExprId, Refusal>;
 
 struct TreeProof {
@@ -53,7 +53,11 @@ struct TreeTask {
   Plan plan;
   Refusals refusals{};
   Names names{};
+  std::set<std::size_t> null_arguments{};  // the slots of those that such a dereference may meet
 };
+
+/// Returns true if the measures of the invariant show that it admits no shared node.
+bool admits_only_trees(const syntax::Program& program, const Plan& plan, const Names& names);
 
 Result<TreeProof, Unproved> prove_for_any_size(TreeTask task, const Limits& limits, Costs& costs);
 

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -61,18 +62,50 @@ struct Plan {
   /// The methods that the entry assumes, with those that override them.
   std::set<syntax::MethodId> invariants{};
   syntax::Roles roles{};
+
+  /// The keys that an implied invariant is about. On the input, each node but the sentinel has an object of one class there.
+  struct Keys {
+    std::set<syntax::FieldOf> fields{};
+    syntax::ClassId of{};
+    bool may_be_null = false;
+  };
+  std::optional<Keys> keys{};
+
+  /// The field of the receiver or of the statics from which the recursions start. Unset: they start at the receiver, or at several.
+  std::optional<syntax::FieldOf> root{};
+  /// Below that start, a valid input has no node twice.
+  bool is_tree = false;
+  /// The invariant that shows this by a set of visited nodes. Its folded form takes each node for new.
+  std::optional<syntax::MethodId> visiting{};
+  /// The fields of a node that no recursion reads in the sentinel.
+  std::set<syntax::FieldOf> unread_of_end{};
+  /// The passes that are left out. The others say nothing of them, and may admit more inputs.
+  std::vector<syntax::MethodId> other_passes{};
+  /// A level depends on the bits of unknown numbers, on which one query may take seconds.
+  bool reads_bits = false;
 };
 
 /// Why an invariant has no plan. The reason is a sentence without its subject.
 struct Misfit {
   std::string reason;
   syntax::ExprId where{};
+  /// The subject, a method of the invariant. Unset: the method under test.
+  std::optional<syntax::MethodId> pass{};
   std::optional<syntax::MethodId>
-      pass{};  // the subject, a method of the invariant; unset: the method under test
+      callee{};  // a foreign method that it calls, and that has the obstacle
+  std::vector<syntax::MethodId> calls{};  // that lead to the obstacle, the innermost first
 };
 
+/// Returns "valid reads an array", without the place.
+std::string sentence_of(const Misfit& misfit,
+                        const std::function<std::string(syntax::MethodId)>& name_of);
+
+/// Returns the plan, or all obstacles. Passes are left out only if the program asserts its invariants.
 /// Requires: the program has assumptions.
-Result<Plan, Misfit> plan_of(const syntax::Program& program, syntax::Roles roles = {});
+Result<Plan, std::vector<Misfit>> plan_of(const syntax::Program& program, syntax::Roles roles = {});
+
+/// True if the plan has recursions, and neither it nor bounds on keys nor parents tell their subtrees apart.
+bool lacks_footprints(const syntax::Program& program, const Plan& plan);
 
 /// Returns the expression with which each call of the recursion begins.
 syntax::ExprId start_of(const syntax::Program& program, const Recursion& recursion);

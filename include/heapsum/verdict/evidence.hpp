@@ -91,6 +91,11 @@ struct Premise {
   report::Verdict verdict = report::Verdict::inconclusive;
   report::Verdict gate = report::Verdict::inconclusive;  // without excused defects
   std::string sentence{};
+
+  /// It was searched within bounds, and the search has left nothing else open.
+  static Premise within_bounds(const std::string& why) {
+    return {report::Verdict::within_bounds, report::Verdict::within_bounds, why};
+  }
 };
 
 /// A sentence for the report, which decides nothing.

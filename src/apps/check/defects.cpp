@@ -15,6 +15,7 @@
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/semantics/invariants.hpp>
+#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/task/clauses.hpp>
 
@@ -165,7 +166,8 @@ class Confirmer {
         d.unconfirmed.empty() && !dropped.empty())
       d.unconfirmed = fmt::format(
           "the clause at {} is not checked, and may forbid this counterexample", dropped);
-    if (d.unconfirmed.empty() && java_.machine != nullptr) {
+    // A JVM has no implied invariant.
+    if (d.unconfirmed.empty() && java_.machine != nullptr && d.kept.implied.empty()) {
       const jvm::Ending end = replay_in_java(d, site);
       if (!d.unconfirmed.empty()) d.unconfirmed += parting(program_, end, *input);
     }
@@ -185,6 +187,14 @@ class Confirmer {
   void add_kept_facts(report::Defect& d, const Site& site, const semantics::InputHeap& input,
                       const Config& path) {
     d.kept.needs_inner_fields = needs_inner_fields(program_, input, path.steps + kMoreSteps);
+    if (site.kind == OutcomeKind::null_dereference && task_.target.java) {
+      const auto is_refused = [&](const semantics::InputHeap& one) {
+        return dereferences_null_element(program_, one, path.steps + kMoreSteps);
+      };
+      const auto all =
+          is_refused(input) ? explored_.kept.inputs_of_throw(desk_, site.where) : std::nullopt;
+      if (all && std::ranges::all_of(*all, is_refused)) d.kept.refusal = kNullArgument;
+    }
     if (site.kind != OutcomeKind::exception || is_error_class(program_, path.outcome().of)) return;
     const Refusal refusal = refusal_in(program_, input, path.steps + kMoreSteps, [&] {
       return explored_.kept.inputs_of_throw(desk_, site.where);
@@ -251,8 +261,11 @@ class Confirmer {
 
   /// The failure is the method's as a whole, so its cause has no stack. Its own assertion comes first in the scenario.
   void explain_kept(report::Defect& d, const Config& path) const {
+    const std::string& method = syntax::invariant_call(program_, path.outcome().where).method;
+    if (syntax::implied_by(method)) d.kept.implied = method;
     if (explored_.places.java() == nullptr) return;
     d.cause = {.thrown = "java/lang/AssertionError"};
+    if (!d.kept.implied.empty()) return d.scenario.kept.clear();
     d.scenario.outcome = {java::Outcome::Kind::throws, "java.lang.AssertionError"};
     const auto& assertions = program_.keeping.assertions;
     const auto own = d.scenario.kept.begin() +

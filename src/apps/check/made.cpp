@@ -19,6 +19,7 @@
 #include <heapsum/verdict/findings.hpp>
 
 #include "java/origins.hpp"
+#include "keeping/refusals.hpp"
 
 namespace heapsum::check {
 
@@ -65,7 +66,8 @@ class Makers {
       for (Defect* d : defects_of(t, findings))
         if (!d->kept.breakage && (settings_.calls || d->kept.needs_inner_fields))
           others.push_back(d);
-        else if (d->kept.breakage && is_about_receiver(d->scenario.kept.front()))
+        else if (d->kept.breakage && d->kept.implied.empty() &&
+                 is_about_receiver(d->scenario.kept.front()))
           add({d}, {d->scenario.kept.front()});
       if (!others.empty()) add(std::move(others), {});
     }
@@ -168,6 +170,7 @@ class Makers {
 
 /// A throw inside a library refuses the call only if the labeller agrees. A documented throw always does.
 void judge_refusal(const blame::Labeller& labeller, Defect& d) {
+  if (d.label == Label::null_argument && d.kept.refusal == kNullArgument) return;
   if (d.label != Label::rejected_argument)
     d.kept.refusal.clear();
   else if (d.kept.refusal.empty() && d.cause->is_by_throw && labeller.is_documented(*d.cause))

@@ -15,11 +15,13 @@
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/ladder.hpp>
 #include <heapsum/task/reasons.hpp>
+#include <heapsum/unfold/plan.hpp>
 
 #include <heapsum/blame/cause.hpp>
 #include "defects.hpp"
 #include "java/failures.hpp"
 #include "java/second_opinion.hpp"
+#include "keeping/other_passes.hpp"
 #include "ledger.hpp"
 #include "obligations.hpp"
 
@@ -121,6 +123,7 @@ class MethodRun {
   bool needs_all_paths(const Ledger::Origin& origin) const {
     return syntax::keeps_invariants(program_) &&
            (origin.site.kind == OutcomeKind::exception ||
+            origin.site.kind == OutcomeKind::null_dereference ||
             (syntax::is_kept(program_, origin.site.where) && !origin.calls.empty()));
   }
 
@@ -161,6 +164,7 @@ class MethodRun {
     m.cut = result.count(OutcomeKind::cut);
     m.excluded = result.count(OutcomeKind::excluded);
     m.options = task::shown_options(task_);
+    m.has_other_passes = task_.unfolded && !task_.unfolded->plan->other_passes.empty();
     m.vacuous =
         (ledger_.is_vacuous() || is_all_dropped(result)) && result.stop == explore::Stop::finished;
     if (m.vacuous)
@@ -183,7 +187,12 @@ class MethodRun {
   void add_gaps_of_program() {
     if (auto gap = unasserted_write(task_.target)) searched_.gaps.push_back(*std::move(gap));
     const std::vector<std::string> lasting = programs::gaps_beside_stubs(task_.target);
+    const std::vector<std::string> unread = statics_of_doomed(task_);
     for (std::string& reason : task::reasons_of_program(task_)) {
+      const auto is_about = [&](const std::string& field) {
+        return reason.starts_with(fmt::format("earlier calls may have changed {} ", field));
+      };
+      if (std::ranges::any_of(unread, is_about)) continue;
       const bool is_stub = std::ranges::count(lasting, reason) == 0;
       searched_.gaps.push_back(
           {is_stub ? Gap::Kind::stub : Gap::Kind::missing_input, std::move(reason)});

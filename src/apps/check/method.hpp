@@ -43,6 +43,8 @@ struct CheckedMethod {
   [[nodiscard]] bool has_defect() const { return !table.confirmed().empty(); }
   /// The search was stopped, and no proof covers the rest.
   [[nodiscard]] bool is_cut_short() const { return has_unexplored && !table.open().is_proved; }
+  /// A program with more code follows.
+  [[nodiscard]] bool is_replaced() const { return needs_code && !is_late && !is_out_of_work; }
   [[nodiscard]] bool is_stopped() const { return is_at_top || is_cut_short(); }
   [[nodiscard]] task::BoundKinds left_out_by() const;
 };

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <ranges>
 
+#include <heapsum/unfold/plan.hpp>
+
 namespace heapsum::diff {
 namespace {
 
@@ -32,7 +34,7 @@ LazyLevels::LazyLevels(const task::Task& unfolded)
                  desk_.terms(), desk_.solver()) {}
 
 bool LazyLevels::note_level(State& s, syntax::ExprId at) const {
-  const std::vector<unfold::Recursion>& recursions = unfolded_.unfolded->plan.recursions;
+  const std::vector<unfold::Recursion>& recursions = unfolded_.unfolded->plan->recursions;
   const std::size_t depth = s.config.kont.depth();
   std::erase_if(s.activations, [&](const Activation& a) { return a.depth > depth; });
   for (unfold::RecursionId id = 0; id < recursions.size(); ++id) {
@@ -61,7 +63,7 @@ bool LazyLevels::note_position(State& s) const {
   if (eval == nullptr) {
     // The value of a loop's condition or body is on its way to the next iteration, and is no return.
     std::erase_if(s.activations, [&](const Activation& a) {
-      const auto& loop = unfolded_.unfolded->plan.recursions[a.recursion].loop;
+      const auto& loop = unfolded_.unfolded->plan->recursions[a.recursion].loop;
       if (!loop) return a.depth > depth;
       const auto* jump = std::get_if<semantics::Jump>(&c.control);
       const auto* to =

@@ -13,6 +13,7 @@
 
 #include <heapsum/apps/check/check.hpp>
 #include <heapsum/apps/check/invariants.hpp>
+#include <heapsum/apps/check/unkept.hpp>
 #include <heapsum/apps/testgen/counterexamples.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
@@ -282,8 +283,16 @@ int checked(const options::Check& options, cluster::Job* job) {
   if (const int wrong = resolve_names(list, options); wrong != kDone) return wrong;
   const auto outputs = open_with_baseline(options);
   if (!outputs) return complain(outputs.error(), kUsage);
-  const auto found =
-      check_list(list, options, {settings_within(budget, options), job, known.value()});
+  const task::Clock::time_point begin = task::Clock::now() - list.took;
+  auto found = check_list(list, options, {settings_within(budget, options), job, known.value()});
+  for (programs::Wanted what = options.what;
+       found && what.keeps && check::add_unkept(found.value().findings, what.keeps->unkept);) {
+    read = programs::list_targets(what, options.of_class, options.how.how.budget.timeout_seconds);
+    if (!read) return complain(read.error(), kBadInput);
+    list = std::move(read).value();
+    list.took = task::Clock::now() - begin;
+    found = check_list(list, options, {settings_within(budget, options), nullptr, known.value()});
+  }
   if (!found) return complain(found.error(), kBadInput);
   budget.end_watch();
   return concluded(found.value().findings, found.value().on_page, options, outputs.value());

@@ -39,21 +39,28 @@ void read_regions(const std::vector<std::string>& all, programs::Wanted& into) {
   }
 }
 
+void note_named_classes(const CLI::App& command, programs::Wanted& into) {
+  if (const CLI::Option* scope = command.get_option_no_throw("--scope"))
+    for (const std::string& given : scope->results())
+      into.named_classes.push_back(given.substr(0, given.find('=')));
+}
+
 void add_elements(CLI::App& command, programs::Wanted& into) {
   static const std::map<std::string, bool> kElements{{"any", false}, {"lawful", true}};
   add_choice(command, "--elements", into.has_lawful_elements, kElements,
              "With lawful, assume that an element of a type variable is an opaque object with a "
-             "consistent order, equality and hash (default any)");
+             "consistent order, equality and hash (default any; lawful with --keeps)");
   CLI::Option* elements = command.get_option("--elements");
   only_for_java(elements, into);
-  elements->each([&command, &into](const std::string&) {
-    if (const CLI::Option* scope = command.get_option_no_throw("--scope"))
-      for (const std::string& given : scope->results())
-        into.named_classes.push_back(given.substr(0, given.find('=')));
-  });
+  elements->each([&command, &into](const std::string&) { note_named_classes(command, into); });
 }
 
 }  // namespace
+
+void use_lawful_elements(const CLI::App& command, programs::Wanted& into) {
+  into.has_lawful_elements = true;
+  note_named_classes(command, into);
+}
 
 void add_program(CLI::App& command, programs::Wanted& into) {
   add_source(command, into);

@@ -3,10 +3,13 @@
 
 #include <heapsum/report/describe.hpp>
 #include <heapsum/syntax/print.hpp>
+#include <heapsum/syntax/roles.hpp>
 
 #include "value_names.hpp"
 
 namespace heapsum::report {
+
+syntax::Roles FrontEnd::roles() const { return {}; }
 
 std::string FrontEnd::entry() const { return syntax::entry_name(program_); }
 

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/unicode.hpp>
+#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/keeping.hpp>
 
 #include "java/nodes.hpp"
@@ -80,7 +81,10 @@ PlaceInSource place_of_kept(const FrontEnd& source, ExprId at) {
   }
   PlaceInSource place =
       located(program, at,
-              {fmt::format("{}{} after {}", source.method_name(call.target), of, source.entry())});
+              {fmt::format("{}{} after {}",
+                           syntax::implied_by(call.method) ? "--assume-tree"
+                                                           : source.method_name(call.target),
+                           of, source.entry())});
   // Baselines know the assertion by this text, and by its method.
   if (program.is_from_class_files()) place.compiled_text = "assert";
   return place;

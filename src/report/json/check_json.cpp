@@ -78,6 +78,10 @@ json json_of(const Induction& i) {
   if (i.is_on_trees) result["on_trees"] = {{"trusted", json::array()}};
   for (const auto& [name, sentence] : i.trusted)
     result["on_trees"]["trusted"].push_back({{"name", name}, {"sentence", sentence}});
+  if (!i.other_passes.empty()) {
+    result["on_trees"]["passes"] = i.passes;
+    result["on_trees"]["other_passes"] = i.other_passes;
+  }
   if (!i.open_on_trees.empty()) result["open_on_trees"] = i.open_on_trees;
   if (!i.why_not.empty()) result["because"] = i.why_not;
   return result;

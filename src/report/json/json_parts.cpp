@@ -188,6 +188,7 @@ json to_json(const Options& o) {
            {"timeout_seconds", or_null(o.timeout_seconds)}};
   if (!o.merge.empty()) all["merge"] = o.merge;
   if (!o.invariant.empty()) all["invariant"] = o.invariant;
+  if (!o.implied.empty()) all["implied"] = o.implied;
   if (!o.why_not_unfolded.empty()) all["why_not_unfolded"] = o.why_not_unfolded;
   if (o.keeps_invariants) all["keeps"] = true;
   if (o.max_work) all["max_work"] = *o.max_work;

@@ -14,7 +14,9 @@ namespace heapsum::report {
 std::string covered_inputs(const MethodCheck& m) {
   const Options& o = m.options;
   const bool counts_levels = o.invariant == "unfold" || !o.why_not_unfolded.empty();
-  if (m.gate() != Verdict::within_bounds || (!counts_levels && !o.keeps_invariants)) return {};
+  if (m.gate() != Verdict::within_bounds || (!counts_levels && !o.keeps_invariants) ||
+      m.has_other_passes)
+    return {};
   const std::string method = m.entry.substr(m.entry.rfind('.', m.entry.find('(')) + 1);
   const bool is_cut = m.cut > 0 && o.unwind;
   std::vector<std::string> limits;
@@ -42,8 +44,11 @@ std::string covered_inputs(const MethodCheck& m) {
 std::string proved_on_trees(const MethodCheck& m, const Induction& proof) {
   if (proof.shows != Induction::Shows::all)
     return "some properties are proved for trees of every size";
+  const std::string kept = proof.other_passes.empty()
+                               ? "the invariant"
+                               : fmt::format("{}", fmt::join(proof.passes, ", "));
   return fmt::format("proved for trees of every size: it {}ends, and {}",
-                     m.options.keeps_invariants ? "keeps the invariant, " : "",
+                     m.options.keeps_invariants ? fmt::format("keeps {}, ", kept) : "",
                      m.verdict == Verdict::violation ? "fails only as listed" : "cannot fail");
 }
 

@@ -168,7 +168,7 @@ std::uint32_t signs(const PathFinding& path, const TextStyle& style) {
   return used;
 }
 
-void write_legend(std::uint32_t used, const Ink& ink, std::ostream& out) {
+void write_legend(std::uint32_t used, const Options& options, const Ink& ink, std::ostream& out) {
   if (used != 0) out << '\n';
   if ((used & kLate) != 0)
     out << ink.faint(
@@ -182,7 +182,12 @@ void write_legend(std::uint32_t used, const Ink& ink, std::ostream& out) {
   if ((used & kOneOf) != 0)
     out << ink.faint("one of a, b: conditions too long to read say which; --verbose shows them")
         << '\n';
-  if ((used & kUnread) != 0) out << ink.faint("?: never read, so it may hold anything") << '\n';
+  if ((used & kUnread) != 0)
+    out << ink.faint(
+               options.invariant == "unfold"
+                   ? "?: the method never reads it, so it may hold whatever the invariant allows"
+                   : "?: never read, so it may hold anything")
+        << '\n';
   if ((used & kUnlisted) != 0)
     out << ink.faint("a field that is not listed has the value that it had at the start") << '\n';
   if ((used & kLongHeap) != 0)
@@ -220,7 +225,7 @@ class TextWriter final : public Writer {
     used_ |= paths() < kIllustratedPaths ? path.signs & ~kLongHeap : path.signs;
   }
   void close(const Head& head, const Tail& tail) override {
-    write_legend(used_, ink_, out());
+    write_legend(used_, head.options, ink_, out());
     write_summary(head.options, tail, ink_, out());
     if (style_.show_stats) write_stats(tail, ink_, out());
   }

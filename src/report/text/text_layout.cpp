@@ -122,6 +122,7 @@ std::vector<std::string> assumptions(const Options& options) {
   if (!options.symbolic_alias) all.emplace_back("no symbolic aliases");
   if (options.has_lawful_elements) all.emplace_back("lawful elements");
   for (const std::string& m : options.assumed) all.push_back("assuming " + m);
+  for (const std::string& fact : options.implied) all.push_back("assuming " + fact);
   if (options.keeps_invariants) all.emplace_back("asserted again afterwards");
   if (!options.why_not_unfolded.empty())
     all.push_back("not unfolded because " + options.why_not_unfolded);

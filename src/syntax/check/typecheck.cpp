@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/syntax/contract.hpp>
+#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/standard.hpp>
 
 #include "arrays.hpp"
@@ -276,7 +277,7 @@ Result<Program, Diagnostics> check_types(Program program) {
 Result<Program, Diagnostics> load(Source source, const std::string& entry,
                                   const std::vector<std::string>& assumed, Unfit unfit,
                                   const std::optional<ByContract>& contracts,
-                                  const std::optional<Keeps>& keeps) {
+                                  const std::optional<Keeps>& keeps, bool assumes_tree) {
   auto parsed = parse(std::move(source), entry);
   if (!parsed) return parsed;
   Program program = std::move(parsed).value();
@@ -294,6 +295,12 @@ Result<Program, Diagnostics> load(Source source, const std::string& entry,
     if (!checked) return checked;
     if (auto wrong = apply_contracts(program, checked.value(), by))
       return refused(*std::move(wrong));
+  }
+  if (auto implier =
+          assumes_tree && !invariants.empty() ? Implier::of(program, invariants) : std::nullopt) {
+    const Implier::Names shape = implier->add_tree();
+    if (shape.empty()) return refused({kNoTree, kHintForNoTree});
+    invariants.push_back(shape[0]);
   }
   if (auto wrong = assume_all(program, invariants, unfit, keeps)) return refused(*std::move(wrong));
   return check_types(std::move(program));

@@ -7,7 +7,9 @@
 
 #include <heapsum/semantics/numbers.hpp>
 #include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/implied.hpp>
 
+#include "invariant/marks.hpp"
 #include "invariant/operators.hpp"
 #include "invariant/recursions.hpp"
 #include "invariant/state.hpp"
@@ -22,10 +24,16 @@ using syntax::MethodId;
 class Evaluator {
  public:
   Evaluator(Logic& logic, const Hooks& hooks)
-      : logic_(logic), program_(logic.program), plan_(logic.plan), hooks_(hooks) {}
+      : logic_(logic),
+        program_(logic.program),
+        plan_(logic.plan),
+        roles_(plan_.roles),
+        hooks_(hooks) {}
 
   Exprs level(RecursionId id, const Exprs& arguments) {
-    if (hooks_.has_roots) root_ = arguments[plan_.recursions[id].root];
+    if (hooks_.has_roots && !is(arguments[plan_.recursions[id].root], logic_.end))
+      root_ = arguments[plan_.recursions[id].root];
+    on_root_.insert(id);
     const Exprs results = inlined(id, arguments);
     at_ = start_of(program_, plan_.recursions[id]);
     pass_ = plan_.recursions[id].method;
@@ -34,6 +42,7 @@ class Evaluator {
   }
 
   Expr invoked(MethodId m, const Exprs& arguments) {
+    if (syntax::implied_by(program_[m]) && roles_.skipped.contains(m)) return logic_.yes;
     if (hooks_.effects != nullptr)
       if (const auto result = hooks_.effects->instead_of(m, arguments, state_.guard))
         return *result;
@@ -59,15 +68,15 @@ class Evaluator {
           caller_(e.state_),
           jumps_(std::exchange(e.jumps_, {})),
           pass_(e.pass_),
-          is_in_library_(std::exchange(e.is_in_library_, e.program_[m].is_library)) {
-      if (!e.program_[m].is_library || !e.pass_) e.pass_ = m;
+          method_(std::exchange(e.method_, m)) {
+      if (!e.is_foreign() || !e.pass_) e.pass_ = m;
       e.state_.locals.assign(e.program_[m].locals, std::nullopt);
     }
     ~Activation() {
       e_.state_ = caller_;
       e_.jumps_.swap(jumps_);
       e_.pass_ = pass_;
-      e_.is_in_library_ = is_in_library_;
+      e_.method_ = method_;
     }
     Activation(const Activation&) = delete;
     Activation& operator=(const Activation&) = delete;
@@ -76,13 +85,24 @@ class Evaluator {
     Evaluator& e_;
     State caller_;
     Jumps jumps_;
-    std::optional<MethodId> pass_;
-    bool is_in_library_;
+    std::optional<MethodId> pass_, method_;
   };
 
+  [[nodiscard]] bool is_foreign() const { return method_ && roles_.foreign.contains(*method_); }
+
   [[noreturn]] void refuse(std::string reason) const {
-    throw Misfit{std::move(reason), at_, pass_};
+    Misfit misfit{std::move(reason), at_, pass_};
+    if (foreign_call_) std::tie(misfit.where, misfit.callee) = *foreign_call_;
+    if (hooks_.calls != nullptr) misfit.calls.assign(hooks_.calls->rbegin(), hooks_.calls->rend());
+    throw misfit;
   }
+
+  /// Returns an object that may be passed on. Any other use is refused for this reason.
+  Expr opaque(std::string reason) {
+    why_opaque_ = std::move(reason);
+    return logic_.opaque;
+  }
+
   [[nodiscard]] bool is_dead() const { return is(state_.guard, logic_.no); }
   [[nodiscard]] syntax::Type type_of(ExprId e) const { return program_[e].type; }
 
@@ -94,16 +114,57 @@ class Evaluator {
   Expr value(ExprId e) {
     constexpr unsigned kMostDepth = 600, kMostSteps = 200'000;
     if (is_dead()) return logic_.default_of(type_of(e));
-    if (plan_.roles.initializations.contains(e)) return logic_.yes;
+    if (roles_.initializations.contains(e)) return logic_.yes;
     const ExprId outer = std::exchange(at_, e);
     if (++depth_ > kMostDepth || ++steps_ > kMostSteps) refuse("is too large to be merged");
-    if (type_of(e).is_floating()) refuse("computes with floating-point numbers");
     const Expr result =
-        std::visit([this](const auto& node) { return Expr(of(node)); }, program_[e].node);
+        hooks_.obstacles != nullptr && !foreign_call_ ? surveyed(e) : computed_value(e);
     --depth_;
     at_ = outer;
     narrow(state_);
     return is_dead() ? logic_.default_of(type_of(e)) : result;
+  }
+
+  Expr computed_value(ExprId e) {
+    const syntax::Node& node = program_[e].node;
+    const auto is_floating = [&](ExprId part) { return type_of(part).is_floating(); };
+    const bool computes = is_floating(e) || std::holds_alternative<syntax::Convert>(node) ||
+                          std::holds_alternative<syntax::Compare>(node) ||
+                          std::holds_alternative<syntax::Equal>(node) ||
+                          std::holds_alternative<syntax::Unary>(node);
+    if (computes && (is_floating(e) || std::ranges::any_of(syntax::children(node), is_floating)))
+      if (const auto any = on_floats(e)) return *any;
+    return std::visit([this](const auto& one) { return Expr(of(one)); }, node);
+  }
+
+  /// The method under test may compute with them. Each operation then has any result.
+  std::optional<Expr> on_floats(ExprId e) {
+    using namespace syntax;
+    if (hooks_.effects == nullptr) refuse("computes with floating-point numbers");
+    const Node& node = program_[e].node;
+    if (!std::holds_alternative<Decimal>(node) && !std::holds_alternative<Arithmetic>(node) &&
+        !std::holds_alternative<Unary>(node) && !std::holds_alternative<Convert>(node) &&
+        !std::holds_alternative<Compare>(node) && !std::holds_alternative<Equal>(node))
+      return std::nullopt;
+    for (const ExprId part : children(node)) value(part);
+    return type_of(e).is_floating() ? logic_.number(0) : hooks_.effects->unknown(type_of(e));
+  }
+
+  Expr surveyed(ExprId e) {
+    const State before = state_;
+    const auto saved = std::tuple(depth_, iterations_, hooks_.calls->size());
+    try {
+      return computed_value(e);
+    } catch (Misfit& misfit) {
+      hooks_.obstacles->push_back(std::move(misfit));
+    }
+    std::size_t calls = 0;
+    std::tie(depth_, iterations_, calls) = saved;
+    hooks_.calls->resize(calls);
+    foreign_call_.reset();
+    in_facts_ = 0;
+    state_ = before;
+    return logic_.fresh(type_of(e));
   }
 
   /// Of an expression whose value is used as more than an argument of a printer.
@@ -116,15 +177,18 @@ class Evaluator {
   void refuse_strings(const Exprs& values) const {
     for (const Expr& v : values)
       if (logic_.is_reference(v))
-        for (const Leaf& leaf : logic_.leaves(v))
+        for (const Leaf& leaf : logic_.leaves(v)) {
           if (is(leaf.value, logic_.printed)) refuse("uses a string");
+          if (is(leaf.value, logic_.opaque)) refuse(why_opaque_);
+        }
   }
 
   Expr is_null(const Expr& r) {
     if (kind_of(r) == Z3_OP_ITE)
       return logic_.choose(r.arg(0), is_null(r.arg(1)), is_null(r.arg(2)));
     if (is(r, logic_.null)) return logic_.yes;
-    const bool is_object = is(r, logic_.self) || is(r, logic_.printed) ||
+    const bool is_object = is(r, logic_.self) || is(r, logic_.printed) || is(r, logic_.visited) ||
+                           (logic_.is_constant(r) && (roles_.class_of_end || !is(r, logic_.end))) ||
                            (root_ && is(r, *root_)) || (hooks_.is_object && hooks_.is_object(r));
     return is_object ? logic_.no : state_.simplified(logic_, logic_.same(r, logic_.null));
   }
@@ -193,18 +257,40 @@ class Evaluator {
     const Expr a = used(e.left), b = used(e.right);
     if (is_dead()) return logic_.no;
     if (is(a, logic_.null) || is(b, logic_.null)) return is_null(is(a, logic_.null) ? b : a);
+    if (logic_.size_of_enum(type_of(e.left)) && logic_.size_of_enum(type_of(e.right)))
+      return logic_.choose(is_null(a), is_null(b),
+                           logic_.both(logic_.negated(is_null(b)), have_one_ordinal(a, b)));
+    if (is_root_and_end(a, b) || is_root_and_end(b, a)) return logic_.no;
     if (e.on_references && (may_be_box(e.left) || may_be_box(e.right)))
       refuse("compares the identity of a boxed number");
     if (e.on_references && hooks_.compare) hooks_.compare(a, b);
-    return e.on_references && hooks_.effects != nullptr ? hooks_.effects->same(a, b)
-                                                        : logic_.same(a, b);
+    Exprs cases{e.on_references && hooks_.effects != nullptr ? hooks_.effects->same(a, b)
+                                                             : logic_.same(a, b)};
+    for (const auto& [of, size] : roles_.enums)
+      if (may_be_of(e.left, of) && may_be_of(e.right, of))
+        cases.push_back(
+            logic_.all({logic_.is_of(a, {of}), logic_.is_of(b, {of}), have_one_ordinal(a, b)}));
+    return logic_.any(cases);
+  }
+
+  [[nodiscard]] bool is_root_and_end(const Expr& a, const Expr& b) const {
+    return root_ && is(a, *root_) && is(b, logic_.end);
+  }
+
+  Expr have_one_ordinal(const Expr& a, const Expr& b) {
+    const Expr first = read(logic_.ordinal(), a);
+    return logic_.same(first, read(logic_.ordinal(), b));
+  }
+
+  [[nodiscard]] bool may_be_of(ExprId e, syntax::ClassId of) const {
+    return type_of(e).kind == syntax::Type::Kind::object &&
+           syntax::is_subclass(program_, of, type_of(e).of);
   }
 
   [[nodiscard]] bool may_be_box(ExprId e) const {
-    return type_of(e).kind == syntax::Type::Kind::object &&
-           std::ranges::any_of(plan_.roles.boxers, [&](const auto& boxer) {
-             return syntax::is_subclass(program_, program_[boxer.first].owner, type_of(e).of);
-           });
+    return std::ranges::any_of(roles_.boxers, [&](const auto& boxer) {
+      return may_be_of(e, program_[boxer.first].owner);
+    });
   }
 
   // Variables and control.
@@ -235,14 +321,12 @@ class Evaluator {
         condition, [&] { return Exprs{then()}; }, [&] { return Exprs{otherwise()}; })[0];
   }
 
-  [[nodiscard]] bool starts_initializer(const syntax::If& e) const {
-    const auto* flag = std::get_if<syntax::ReadField>(&program_[e.condition].node);
-    return flag != nullptr && flag->of_class && plan_.roles.initialized.contains(flag->slot) &&
-           std::holds_alternative<syntax::Boolean>(program_[e.then_branch].node);
-  }
-
   Expr of(const syntax::If& e) {
-    if (starts_initializer(e)) refuse("starts a class initializer that may fail");
+    if (const auto start = roles_.starts.find(at_); start != roles_.starts.end()) {
+      if (roles_.skipped.contains(start->second)) return skipped(start->second, {});
+      if (hooks_.calls != nullptr && !foreign_call_) hooks_.calls->push_back(start->second);
+      refuse("starts a class initializer that may fail");
+    }
     return chosen(
         e.condition, [&] { return value(e.then_branch); }, [&] { return value(e.else_branch); });
   }
@@ -400,11 +484,34 @@ class Evaluator {
 
   // Objects and calls.
 
+  Expr read(const Field& f, const Expr& holders) {
+    const Reader reader = [&](const Field&, const Expr& holder) {
+      if (logic_.is_constant(holder) && !is(holder, logic_.end)) return logic_.content(f, holder);
+      if (logic_.has_end() && logic_.field_of(logic_.end) == &f && is(holder, logic_.end.arg(0)))
+        return logic_.end;
+      const Expr content = hooks_.read(f, holder);
+      if (roles_.full_mask == syntax::FieldOf(f.owner, f.slot)) return logic_.number(-1);
+      return f.is_ghost ? marks_.content(f, holder, content) : content;
+    };
+    // Boxing sets ghost fields, of which the effects know.
+    if (f.is_ghost && hooks_.effects != nullptr &&
+        std::ranges::any_of(logic_.leaves(holders),
+                            [&](const Leaf& one) { return logic_.boxed_in(one.value) != nullptr; }))
+      return hooks_.effects->unknown(f.type);
+    return read_through(logic_, reader, f, holders);
+  }
+
+  Expr of_static(const syntax::ReadField& e) {
+    if (roles_.streams.contains(e.slot)) return logic_.printed;
+    if (const auto constant = logic_.constant(e.slot)) return *constant;
+    std::string reason = fmt::format(
+        "reads the static field {}, which is not a constant number, enum or sentinel", e.field);
+    if (!type_of(at_).is_reference()) refuse(std::move(reason));
+    return opaque(std::move(reason));
+  }
+
   Expr of(const syntax::ReadField& e) {
-    if (e.of_class && plan_.roles.initialized.contains(e.slot)) {
-      if (plan_.roles.streams.contains(e.slot)) return logic_.printed;
-      refuse(fmt::format("reads the static field {}, which an initializer sets", e.field));
-    }
+    if (e.of_class && roles_.initialized.contains(e.slot)) return of_static(e);
     const Expr holder = e.of_class ? logic_.statics : used(e.object);
     if (!e.of_class && !is_dead()) fail_if(is_null(holder), OutcomeKind::null_dereference);
     if (is_dead()) return logic_.null;
@@ -412,12 +519,16 @@ class Evaluator {
     const syntax::Field& declared = syntax::field(program_, of, e.slot);
     if (syntax::has_length(program_, of)) refuse("reads an array or a string");
     // The plan is made for the input, on which the code behind a ghost field is dead.
-    if (declared.is_ghost && !is_in_library_)
+    if (declared.is_ghost && !is_foreign() && !(method_ && program_[*method_].is_library))
       refuse(fmt::format("reads the ghost field {}", e.field));
     if (declared.is_sole ||
         (type_of(at_).kind == syntax::Type::Kind::object && program_[type_of(at_).of].is_stream))
       refuse(fmt::format("reads the field {}, which holds no alias", e.field));
-    return read_through(logic_, hooks_.read, logic_.field(of, e.slot), holder);
+    const Field& f = logic_.field(of, e.slot);
+    if (!roles_.enums.empty() && syntax::is_subclass(program_, of, roles_.ordinal->first) &&
+        &f != &logic_.ordinal())
+      refuse(fmt::format("reads the field {} of an enum", e.field));
+    return read(f, holder);
   }
 
   Expr is_instance(const Expr& object, syntax::Type declared, syntax::ClassId of) {
@@ -442,18 +553,77 @@ class Evaluator {
     return object;
   }
 
-  Expr of(const syntax::New& e) const {
+  Expr of(const syntax::New& e) {
     if (hooks_.effects != nullptr)
       if (const auto object = hooks_.effects->allocated(e.of)) return *object;
-    if (!plan_.roles.builders.contains(e.of))
-      refuse(fmt::format("allocates an object of class {}", e.class_name));
-    return logic_.printed;
+    if (roles_.sets.contains(e.of) && hooks_.effects == nullptr) return logic_.visited;
+    if (roles_.builders.contains(e.of)) return logic_.printed;
+    refuse(fmt::format("allocates an object of class {}", e.class_name));
+  }
+
+  Expr skipped(MethodId m, const Exprs& arguments) {
+    if (hooks_.effects != nullptr) refuse("calls a method that the proof leaves out");
+    if (const auto given = hooks_.skip ? hooks_.skip(m, arguments, state_.guard) : std::nullopt)
+      return *given;
+    return program_[m].result.resolved.is_reference()
+               ? opaque("uses the result of a method that cannot be folded")
+               : logic_.yes;
+  }
+
+  Expr on_set(syntax::Roles::OnSet what, const Exprs& arguments) {
+    using enum syntax::Roles::OnSet;
+    if (hooks_.effects != nullptr) refuse("uses a set");
+    const Expr usual = what == constructs ? arguments[0] : logic_.truth(what == adds);
+    const Expr given = hooks_.visit ? hooks_.visit(what, arguments, state_.guard) : usual;
+    return what == constructs ? usual : given;
   }
 
   Expr of(const syntax::Invoke& e) {
-    const bool prints = plan_.roles.printers.contains(e.target);
-    Exprs arguments{e.of_class ? logic_.null : prints ? value(e.object) : used(e.object)};
+    Exprs arguments{e.of_class ? logic_.null : value(e.object)};
     for (const ExprId argument : e.arguments) arguments.push_back(value(argument));
+    if (is_dead()) return logic_.null;
+    if (roles_.identities.contains(e.target) ||
+        (roles_.promises.contains(e.target) && may_be_set(e.arguments[0])))
+      return arguments[1];
+    if (roles_.skipped.contains(e.target) && !syntax::implied_by(e.method))
+      return skipped(e.target, arguments);
+    if (const auto what = roles_.on_sets.find(e.target); what != roles_.on_sets.end())
+      return on_set(what->second, arguments);
+    // An obstacle inside foreign code is reported at the call that leaves the user's.
+    const bool is_inside = foreign_call_.has_value();
+    if (!is_inside && roles_.foreign.contains(e.target)) foreign_call_.emplace(at_, e.target);
+    if (!is_inside && hooks_.calls != nullptr) hooks_.calls->push_back(e.target);
+    const bool is_fact = roles_.facts.contains(e.target);
+    in_facts_ += is_fact ? 1 : 0;
+    const Expr result = call_of(e, arguments);
+    if (is_fact && --in_facts_ == 0) marks_.clear();
+    if (!is_inside && hooks_.calls != nullptr) hooks_.calls->pop_back();
+    if (!is_inside) foreign_call_.reset();
+    return result;
+  }
+
+  [[nodiscard]] bool may_be_set(ExprId e) const {
+    return type_of(e).of != program_.object &&
+           std::ranges::any_of(roles_.sets, [&](syntax::ClassId set) { return may_be_of(e, set); });
+  }
+
+  /// With implied keys, code that compares any other object is not followed.
+  [[nodiscard]] bool is_dispatched(syntax::ClassId of, syntax::ClassId declared) const {
+    const bool is_on_key = plan_.keys &&
+                           program_[declared].kind == syntax::Class::Kind::interface &&
+                           syntax::is_subclass(program_, plan_.keys->of, declared);
+    return is_on_key ? of == plan_.keys->of : logic_.is_usual(of, declared);
+  }
+
+  /// The exact number needs shifts, on which a query of the proof may take seconds.
+  Expr any_of_sign(int sign) {
+    const Expr any = hooks_.effects->unknown(type_of(at_)), zero = logic_.number(0);
+    return logic_.choose(sign < 0 ? any < zero : zero < any, any, logic_.number(sign));
+  }
+
+  Expr call_of(const syntax::Invoke& e, const Exprs& arguments) {
+    const bool prints = roles_.printers.contains(e.target);
+    if (!prints) refuse_strings({arguments[0]});
     if (!e.of_class && !is_dead()) fail_if(is_null(arguments[0]), OutcomeKind::null_dereference);
     if (is_dead()) return logic_.null;
     if (prints) {
@@ -462,18 +632,22 @@ class Evaluator {
       return type_of(at_).kind == syntax::Type::Kind::object ? logic_.printed
                                                              : logic_.default_of(type_of(at_));
     }
-    if (const auto boxer = plan_.roles.boxers.find(e.target); boxer != plan_.roles.boxers.end())
+    if (const auto boxer = roles_.boxers.find(e.target); boxer != roles_.boxers.end())
       return logic_.box(logic_.field(program_[e.target].owner, boxer->second), arguments[1]);
-    if (const auto sign = plan_.roles.signs.find(e.target); sign != plan_.roles.signs.end())
-      return logic_.with_sign(invoked(e.target, arguments), sign->second);
+    if (const auto sign = roles_.signs.find(e.target); sign != roles_.signs.end())
+      return logic_.with_sign(
+          hooks_.effects != nullptr ? any_of_sign(sign->second) : invoked(e.target, arguments),
+          sign->second);
     if (e.of_class || !program_[e.target].overridden) return invoked(e.target, arguments);
     std::map<MethodId, std::vector<syntax::ClassId>> targets;
-    fail_if(logic_.negated(logic_.has_usual_class(arguments[0], type_of(e.object))),
-            OutcomeKind::unsupported);
-    if (is_dead()) return logic_.null;
+    std::vector<syntax::ClassId> others;
     for (const syntax::ClassId of : logic_.subclasses(type_of(e.object).of))
-      if (logic_.is_usual(of, type_of(e.object).of))
-        targets[syntax::implementation(program_, of, e.target)].push_back(of);
+      (is_dispatched(of, type_of(e.object).of)
+           ? targets[syntax::implementation(program_, of, e.target)]
+           : others)
+          .push_back(of);
+    fail_if(logic_.is_of(arguments[0], others), OutcomeKind::unsupported);
+    if (is_dead()) return logic_.null;
     return targets.empty() ? logic_.default_of(type_of(at_))
                            : dispatched(targets, targets.begin(), arguments)[0];
   }
@@ -527,11 +701,22 @@ class Evaluator {
       return branch(
           root.arg(0), [&] { return called(id, on(root.arg(1))); },
           [&] { return called(id, on(root.arg(2))); });
-    if (is(root, logic_.null) || (root_ && is(root, *root_))) return inlined(id, arguments);
+    if (is(root, logic_.null) || is(root, logic_.end)) return inlined(id, arguments);
+    // On a changed heap, a link may lead back to the root itself.
+    if (root_ && is(root, *root_) && on_root_.insert(id).second) {
+      Exprs results = inlined(id, arguments);
+      on_root_.erase(id);
+      return results;
+    }
     const auto waiting = [&] { return hooks_.call(id, arguments, state_.guard); };
-    if (recursion.root == 0 && !recursion.loop) return waiting();  // a receiver is not null
+    const auto on_object = [&] {
+      if (!logic_.has_end()) return waiting();
+      return branch(
+          logic_.same(root, logic_.end), [&] { return inlined(id, on(logic_.end)); }, waiting);
+    };
+    if (recursion.root == 0 && !recursion.loop) return on_object();  // a receiver is not null
     return branch(
-        is_null(root), [&] { return inlined(id, on(logic_.null)); }, waiting);
+        is_null(root), [&] { return inlined(id, on(logic_.null)); }, on_object);
   }
 
   [[nodiscard]] Exprs defaults_of(const Recursion& recursion) const {
@@ -552,6 +737,7 @@ class Evaluator {
 
   /// As on the machine, the variable is read after the value has been computed.
   Expr of(const syntax::WriteField& e) {
+    if (in_facts_ > 0 && !e.of_class) return marked(e);
     if (hooks_.effects == nullptr) refuse(fmt::format("writes the field {}", e.field));
     const Expr v = used(e.value);
     if (is_dead()) return v;
@@ -563,11 +749,39 @@ class Evaluator {
     return v;
   }
 
+  /// Code that assumes facts writes only through its parameters.
+  Expr marked(const syntax::WriteField& e) {
+    const Expr v = value(e.value);
+    const std::vector<syntax::Parameter>& parameters = program_[*method_].parameters;
+    if (e.object.index() == 0 || e.object.index() > parameters.size())
+      refuse(fmt::format("writes the field {}", e.field));
+    const Field& f = logic_.field(parameters[e.object.index() - 1].type.resolved.of, e.slot);
+    if (!f.is_ghost) refuse(fmt::format("writes the field {}", e.field));
+    if (!is_dead()) marks_.write(f, *state_.locals[e.object.index()], v);
+    return v;
+  }
+
+  /// The arguments of a message may come in an array.
+  Expr of(const syntax::NewArray& e) {
+    const auto* length = std::get_if<syntax::Integer>(&program_[e.length].node);
+    if (length == nullptr || length->value < 0 || hooks_.effects != nullptr)
+      refuse("allocates an array");
+    return opaque("allocates an array");
+  }
+
+  Expr of(const syntax::WriteElement& e) {
+    const bool is_message =
+        is(state_.locals[e.array.index()].value_or(logic_.null), logic_.opaque) &&
+        why_opaque_ == "allocates an array" &&
+        std::holds_alternative<syntax::Integer>(program_[e.index].node) &&
+        program_.temporaries.contains(e.variable);
+    if (!is_message) refuse("writes an array");
+    return value(e.value);
+  }
+
   // What cannot be folded.
 
-  Expr of(const syntax::WriteElement&) const { refuse("writes an array"); }
   Expr of(const syntax::ReadElement&) const { refuse("reads an array"); }
-  Expr of(const syntax::NewArray&) const { refuse("allocates an array"); }
   Expr of(const syntax::Try&) const { refuse("has a try"); }
   Expr of(const syntax::Decimal&) const { refuse("computes with floating-point numbers"); }
   Expr of(const syntax::Old&) const { refuse("has a contract"); }
@@ -578,13 +792,19 @@ class Evaluator {
   Logic& logic_;
   const syntax::Program& program_;
   const Plan& plan_;
+  const syntax::Roles& roles_;
   const Hooks& hooks_;
   State state_{logic_.yes};
   Jumps jumps_;
   std::optional<Expr> root_;
   ExprId at_{};
   std::optional<MethodId> pass_;  // the innermost method of the user
-  bool is_in_library_ = false;
+  std::optional<MethodId> method_;
+  std::optional<std::pair<ExprId, MethodId>> foreign_call_;  // by which the user's code was left
+  std::set<RecursionId> on_root_;  // the recursions that are running on the root
+  std::string why_opaque_;
+  Marks marks_{logic_};
+  unsigned in_facts_ = 0;
   unsigned depth_ = 0, steps_ = 0, iterations_ = 0;
 };
 
@@ -596,6 +816,14 @@ Exprs evaluated(Logic& logic, const Hooks& hooks, RecursionId recursion, const E
 
 Expr evaluated(Logic& logic, const Hooks& hooks, MethodId method, const Exprs& arguments) {
   return Evaluator(logic, hooks).invoked(method, arguments);
+}
+
+void doubt_skipped(Logic& logic, Hooks& hooks, std::function<Expr()> may_fail) {
+  hooks.skip = [&logic, fail = hooks.fail, may_fail = std::move(may_fail)](
+                   MethodId m, const Exprs&, const Expr& guard) -> std::optional<Expr> {
+    if (logic.plan.roles.doomed.contains(m)) fail(kSkipped, logic.both(guard, may_fail()));
+    return std::nullopt;
+  };
 }
 
 void assume_invariants(Logic& logic, const Hooks& hooks, const Exprs& roots) {

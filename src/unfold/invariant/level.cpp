@@ -27,15 +27,30 @@ Expr Level::types(Logic& logic, RecursionId recursion, Heap heap) const {
   for (const Call& call : calls)
     for (std::size_t i = 0; i < call.results.size(); ++i)
       add(call.results[i], logic.plan.recursions[call.recursion].results[i]);
-  for (const Expr& read : reads) add(read, logic.field_of(read)->type);
-  all.push_back(logic.negated(logic.same(arguments[own.root], logic.null)));
+  for (const Expr& read : reads) {
+    const Field& f = *logic.field_of(read);
+    Expr above = read.arg(0);
+    while (logic.field_of(above) != nullptr && logic.field_of(above)->is_link) above = above.arg(0);
+    // Only the nodes of the structure are known to have keys.
+    const bool is_of_node = heap == Heap::input && is(above, arguments[own.root]);
+    add(read, is_of_node ? f.type : f.declared);
+    if (is_of_node) all.push_back(logic.has_key(f, read.arg(0)));
+  }
+  all.push_back(logic.negated(logic.is_end(arguments[own.root])));
   return logic.all(all);
+}
+
+bool holds_end(const Logic& logic, const Variable& parameter) {
+  const syntax::Roles& roles = logic.plan.roles;
+  return roles.end && !roles.class_of_end && parameter.slot.index() == 0 &&
+         parameter.type.kind == syntax::Type::Kind::object &&
+         syntax::is_subclass(logic.program, logic.program.entry_owner, parameter.type.of);
 }
 
 Exprs arbitrary_arguments(Logic& logic, RecursionId recursion) {
   Exprs all;
   for (const Variable& p : logic.plan.recursions[recursion].parameters)
-    all.push_back(logic.fresh(p.type));
+    all.push_back(holds_end(logic, p) ? logic.self : logic.fresh(p.type));
   return all;
 }
 
@@ -49,10 +64,10 @@ Exprs arbitrary_results(Logic& logic, RecursionId recursion) {
 Hooks recording(Logic& logic, Level& into, Reader read) {
   if (!read)
     read = [&](const Field& f, const Expr& holder) {
-      const Expr content = logic.content(f, holder);
+      const Expr content = logic.content(f, holder), cell = f.content(holder);
       if (!f.is_ghost &&
-          std::ranges::none_of(into.reads, [&](const Expr& e) { return is(e, content); }))
-        into.reads.push_back(content);
+          std::ranges::none_of(into.reads, [&](const Expr& e) { return is(e, cell); }))
+        into.reads.push_back(cell);
       return content;
     };
   const auto call = [&](RecursionId id, const Exprs& arguments, const Expr& guard) {
@@ -83,8 +98,8 @@ Expr is_valid(Logic& logic, RecursionId recursion, const Exprs& results) {
   if (logic.is_reference(result)) return logic.yes;
   if (!logic.results_of_null.contains(recursion)) {
     Exprs arguments = arbitrary_arguments(logic, recursion);
-    arguments[own.root] = logic.null;
-    const bool is_receiver = own.root == 0 && !own.loop;
+    arguments[own.root] = logic.end;
+    const bool is_receiver = own.root == 0 && !own.loop && !logic.has_end();
     logic.results_of_null.emplace(
         recursion, is_receiver ? logic.yes : level_of(logic, recursion, arguments).results[0]);
   }

@@ -31,7 +31,10 @@ struct Level {
   [[nodiscard]] Expr types(Logic& logic, RecursionId recursion, Heap heap = Heap::input) const;
 };
 
-/// Returns a new constant for each parameter.
+/// True if the parameter is the receiver, and that has the sentinel in a field. The plan shows that it is always the entry's.
+bool holds_end(const Logic& logic, const Variable& parameter);
+
+/// Returns a new constant for each other parameter.
 Exprs arbitrary_arguments(Logic& logic, RecursionId recursion);
 Exprs arbitrary_results(Logic& logic, RecursionId recursion);
 /// Returns hooks that fill the level, which must outlive them. Without a reader, fields are those of the input.

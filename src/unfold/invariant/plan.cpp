@@ -1,172 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
-// Chooses the root of each recursion, and checks that the invariant can be evaluated one level at a time.
+// Tries plans, and skips one more method that cannot be folded after each failure.
 #include <heapsum/unfold/plan.hpp>
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/implied.hpp>
+#include <heapsum/syntax/keeping.hpp>
+#include <heapsum/syntax/reach.hpp>
 
-#include "invariant/level.hpp"
+#include "invariant/planner.hpp"
 #include "invariant/recursions.hpp"
-#include "logic/facts.hpp"
+#include "invariant/skipping.hpp"
 
 namespace heapsum::unfold {
 namespace {
 
-class Planner {
- public:
-  Planner(const syntax::Program& program, Plan& plan)
-      : program_(program), plan_(plan), logic_(program, plan) {}
-
-  void run() {
-    find_levels();
-    // A box is a further class for dispatch, which may find further code.
-    for (const Field& f : logic_.fields())
-      if (logic_.has_box(f)) plan_.boxed.insert(f.owner);
-    if (!plan_.boxed.empty()) find_levels();
-    for (const auto& [id, level] : levels_) refuse_boxed_results(plan_.recursions[id]);
-    if (!choose_roots(0))
-      throw Misfit{fmt::format("has a {} that does not descend along the fields of one {}",
-                               plan_.recursions[stuck_].loop ? "loop" : "recursion",
-                               plan_.recursions[stuck_].loop ? "variable" : "argument"),
-                   start_of(program_, plan_.recursions[stuck_]), plan_.recursions[stuck_].method};
-    std::vector<Recursion> all = std::move(plan_.recursions);
-    plan_.recursions.clear();
-    for (const auto& [id, level] : levels_) plan_.recursions.push_back(all[id]);
-    for (const auto& [id, level] : levels_) add_links(all, id);
-    // With the roots, calls on null and on the same root are inlined, which may meet a limit.
-    for (RecursionId id = 0; id < plan_.recursions.size(); ++id) {
-      const Level level = level_of(logic_, id, arbitrary_arguments(logic_, id));
-      exclude_unsupported(level, level.types(logic_, id), plan_.recursions[id].method);
-    }
-    Level top{roots_of_entry()};
-    assume_invariants(logic_, recording(logic_, top), top.arguments);
-    Exprs types;
-    for (const Expr& read : top.reads)
-      types.push_back(logic_.is_input(read, logic_.field_of(read)->type));
-    exclude_unsupported(top, logic_.all(types), *plan_.invariants.begin());
-    for (const Field& f : logic_.fields()) plan_.fields.push_back({f.owner.value, f.slot.value});
-  }
-
- private:
-  /// The result of a call that waits stands for an object of the heap, which a new box is not.
-  void refuse_boxed_results(const Recursion& recursion) const {
-    for (const syntax::Type type : recursion.results)
-      for (const syntax::ClassId box : plan_.boxed)
-        if (type.kind == syntax::Type::Kind::object && syntax::is_subclass(program_, box, type.of))
-          throw Misfit{fmt::format("has a {} whose result may be a boxed number",
-                                   recursion.loop ? "loop" : "recursion"),
-                       start_of(program_, recursion), recursion.method};
-  }
-
-  /// An error makes an input invalid, but unsupported code would only hide it.
-  void exclude_unsupported(const Level& level, const Expr& types, syntax::MethodId pass) {
-    const Limits limits{.of_solver = {.effort = solver::kBriefEffort}};
-    Costs costs;
-    for (const auto& [site, guard] : level.failures)
-      if (site.kind == semantics::OutcomeKind::unsupported &&
-          !Facts(logic_, limits, costs).refutes(logic_.both(types, guard)))
-        throw Misfit{"has code that is not supported", site.where, pass};
-  }
-
-  Exprs roots_of_entry() {
-    Exprs all{logic_.self};
-    for (const syntax::Parameter& p : program_[program_.entry].parameters)
-      all.push_back(logic_.fresh(p.type.resolved));
-    return all;
-  }
-
-  Hooks without_roots(Level& into) {
-    Hooks hooks = recording(logic_, into);
-    hooks.has_roots = false;
-    return hooks;
-  }
-
-  /// Of the recursions that are called, which need not be all that the call graph has.
-  void find_levels() {
-    levels_.clear();
-    order_.clear();
-    Level top{roots_of_entry()};
-    assume_invariants(logic_, without_roots(top), top.arguments);
-    for (std::vector<Level::Call> open = top.calls; !open.empty();) {
-      const RecursionId id = open.back().recursion;
-      open.pop_back();
-      if (levels_.contains(id)) continue;
-      Level& level = levels_.emplace(id, Level{arbitrary_arguments(logic_, id)}).first->second;
-      evaluated(logic_, without_roots(level), id, level.arguments);
-      open.insert(open.end(), level.calls.begin(), level.calls.end());
-      order_.push_back(id);
-    }
-  }
-
-  bool choose_roots(std::size_t done) {
-    if (done == order_.size()) return true;
-    const RecursionId id = order_[done];
-    Recursion& recursion = plan_.recursions[id];
-    if (done >= furthest_) std::tie(furthest_, stuck_) = std::pair(done, id);
-    for (recursion.root = 0; recursion.root < recursion.parameters.size(); ++recursion.root) {
-      if (recursion.parameters[recursion.root].type.kind != syntax::Type::Kind::object) continue;
-      constexpr unsigned kMostTries = 10'000;
-      if (++tries_ > kMostTries) return false;
-      if (descends({order_.begin(), order_.begin() + static_cast<std::ptrdiff_t>(done) + 1}) &&
-          choose_roots(done + 1))
-        return true;
-    }
-    return false;
-  }
-
-  /// True if each call among these recursions is on null, on its caller's root or on a chain of fields of that root, and
-  /// if the calls on the same root form no cycle.
-  bool descends(const std::set<RecursionId>& chosen) {
-    std::set<std::pair<RecursionId, RecursionId>> stays;
-    for (const RecursionId id : chosen) {
-      const Level& level = levels_.at(id);
-      const Expr& root = level.arguments[plan_.recursions[id].root];
-      for (const Level::Call& call : level.calls) {
-        if (!chosen.contains(call.recursion)) continue;
-        for (const Leaf& leaf :
-             logic_.leaves(call.arguments[plan_.recursions[call.recursion].root])) {
-          if (is(leaf.value, root)) stays.emplace(id, call.recursion);
-          if (!is(leaf.value, logic_.null) && !is(origin_of(logic_, leaf.value), root))
-            return false;
-        }
-      }
-    }
-    // Without a cycle, some call always leads to a recursion that makes none.
-    const auto is_last = [&](const auto& call) {
-      return std::ranges::none_of(stays,
-                                  [&](const auto& next) { return next.first == call.second; });
-    };
-    while (!stays.empty()) {
-      const auto last = std::ranges::find_if(stays, is_last);
-      if (last == stays.end()) return false;
-      stays.erase(last);
-    }
-    return true;
-  }
-
-  void add_links(const std::vector<Recursion>& all, RecursionId id) {
-    for (const Level::Call& call : levels_.at(id).calls)
-      for (const Leaf& leaf : logic_.leaves(call.arguments[all[call.recursion].root]))
-        for (Expr e = leaf.value; logic_.field_of(e) != nullptr; e = e.arg(0))
-          plan_.links.emplace(logic_.field_of(e)->owner, logic_.field_of(e)->slot);
-  }
-
-  const syntax::Program& program_;
-  Plan& plan_;
-  Logic logic_;
-  std::map<RecursionId, Level> levels_;
-  std::vector<RecursionId> order_;
-  std::size_t furthest_ = 0;
-  RecursionId stuck_ = 0;
-  unsigned tries_ = 0;
-};
+using syntax::MethodId;
 
 /// The facts take the arguments of each assumption to be those of the entry. Returns a call of a wrapper that has others.
-std::optional<syntax::ExprId> changed_arguments(const syntax::Program& program) {
+std::optional<syntax::ExprId> changed_arguments(const syntax::Program& program,
+                                                const syntax::Roles& roles) {
   const auto assumes = [&](const syntax::Method& m) {
     return m.role == syntax::Method::Role::wrapper &&
            std::ranges::any_of(syntax::children(program[m.body].node), [&](syntax::ExprId e) {
@@ -178,7 +33,8 @@ std::optional<syntax::ExprId> changed_arguments(const syntax::Program& program) 
     if (call == nullptr || !assumes(program[call->target])) continue;
     const std::vector<syntax::ExprId> passed = syntax::children(program.exprs[e].node);
     for (std::size_t i = 0; i < passed.size(); ++i)
-      if (const auto* v = std::get_if<syntax::Variable>(&program[passed[i]].node);
+      if (const auto* v = std::get_if<syntax::Variable>(
+              &program[without_identity(program, roles, passed[i])].node);
           v == nullptr || v->slot.index() != i + (call->of_class ? 1 : 0))
         return syntax::ExprId(e);
   }
@@ -187,14 +43,118 @@ std::optional<syntax::ExprId> changed_arguments(const syntax::Program& program) 
 
 /// The path is translated into integer arithmetic too.
 std::optional<Misfit> misfit_of_method(const syntax::Program& whole, const syntax::Roles& roles) {
-  if (const auto call = changed_arguments(whole)) return Misfit{"gets generated arguments", *call};
+  if (const auto call = changed_arguments(whole, roles))
+    return Misfit{"gets generated arguments", *call};
+  if (syntax::keeps_invariants(whole)) return std::nullopt;
   const syntax::Program program = syntax::without_assumptions(whole);
-  for (const syntax::MethodId m : methods_of_entry(program, roles))
+  for (const MethodId m : methods_of_entry(program, roles))
     for (const syntax::ExprId e : parts_of(program, roles, program[m].body))
       if (program[e].type.is_floating() && !program[m].is_library)
         return Misfit{"computes with floating-point numbers", e};
   return std::nullopt;
 }
+
+/// A resolver changes nothing here if it can only yield the sentinel or a constant of a known enum.
+bool is_identity(const syntax::Program& program, const syntax::Roles& roles, MethodId resolver) {
+  if (roles.enums.contains(program[resolver].parameters[0].type.resolved.of)) return true;
+  return std::ranges::all_of(
+      parts_of(program, roles, program[resolver].body), [&](syntax::ExprId e) {
+        if (const auto* call = std::get_if<syntax::Invoke>(&program[e].node))
+          return roles.resolvers.contains(call->target) &&
+                 is_identity(program, roles, call->target);
+        const auto* read = std::get_if<syntax::ReadField>(&program[e].node);
+        return read == nullptr || !read->of_class || roles.end == syntax::field_of(program, *read);
+      });
+}
+
+std::optional<Plan::Keys> keys_of(const syntax::Program& program, MethodId implied) {
+  const syntax::Implied kind = *syntax::implied_by(program[implied]);
+  if (kind != syntax::Implied::keys && kind != syntax::Implied::elements) return std::nullopt;
+  Plan::Keys keys{.may_be_null = kind == syntax::Implied::elements};
+  for (const syntax::ExprId e : syntax::reached_code(program, program[implied].body)) {
+    const auto* test = std::get_if<syntax::InstanceOf>(&program[e].node);
+    const auto* key =
+        test != nullptr ? std::get_if<syntax::ReadField>(&program[test->object].node) : nullptr;
+    if (key == nullptr || key->of_class) continue;
+    keys.fields.insert(syntax::field_of(program, *key));
+    keys.of = test->of;
+  }
+  return keys;
+}
+
+Plan first_plan(const syntax::Program& program, syntax::Roles roles) {
+  for (const MethodId resolver : roles.resolvers)
+    if (is_identity(program, roles, resolver)) roles.identities.insert(resolver);
+  Plan plan;
+  for (const syntax::ExprId assumption : program.assumptions)
+    plan.invariants.merge(methods_called_in(program, roles, assumption));
+  for (const MethodId m : syntax::implied_invariants(program)) {
+    if (syntax::implied_by(program[m]) != syntax::Implied::sentinel) roles.skipped.insert(m);
+    if (auto keys = keys_of(program, m)) plan.keys = std::move(keys);
+  }
+  plan.recursions = recursions_of(program, roles);
+  plan.roles = std::move(roles);
+  return plan;
+}
+
+class Attempts {
+ public:
+  Attempts(const syntax::Program& program, syntax::Roles roles)
+      : program_(program), roles_(std::move(roles)) {}
+
+  Result<Plan, std::vector<Misfit>> plan() {
+    constexpr int kMostAttempts = 40;
+    for (int attempt = 0; attempt < kMostAttempts; ++attempt) {
+      Plan plan = first_plan(program_, roles_);
+      try {
+        complete_plan(program_, plan);
+        if (plan.other_passes.empty() || !plan.recursions.empty()) return plan;
+        break;
+      } catch (const NoSentinel&) {
+        roles_.end.reset();
+        roles_.class_of_end.reset();
+        roles_.fields_of_end.clear();
+      } catch (const Misfit& misfit) {
+        if (!first_) first_ = misfit;
+        if (!skip_one_of(misfit.calls)) break;
+      } catch (const Unskippable& skipped) {
+        roles_.skipped.erase(skipped.method);
+        refused_.insert(skipped.method);
+      }
+    }
+    return Failure{obstacles()};
+  }
+
+ private:
+  bool skip_one_of(const std::vector<MethodId>& calls) {
+    const std::set<MethodId> named = syntax::named_invariants(program_);
+    return std::ranges::any_of(calls, [&](MethodId m) {
+      return !named.contains(m) && !syntax::implied_by(program_[m]) && !refused_.contains(m) &&
+             !program_[m].result.resolved.is_number() && !roles_.resolvers.contains(m) &&
+             !roles_.facts.contains(m) && roles_.skipped.insert(m).second;
+    });
+  }
+
+  /// Each line of the source is named once. What follows from an obstacle mostly stands on the same line.
+  std::vector<Misfit> obstacles() {
+    constexpr std::size_t kMost = 8;
+    roles_.skipped.clear();
+    std::vector<Misfit> all = obstacles_of(program_, first_plan(program_, roles_));
+    if (first_) all.insert(all.begin(), *first_);
+    std::set<std::pair<std::string, std::uint32_t>> lines;
+    std::erase_if(all, [&](const Misfit& m) {
+      const std::uint32_t at = program_[m.where].where.begin;
+      return lines.size() == kMost ||
+             !lines.emplace(program_.source.file_at(at), program_.source.place(at).line).second;
+    });
+    return all;
+  }
+
+  const syntax::Program& program_;
+  syntax::Roles roles_;
+  std::set<MethodId> refused_;
+  std::optional<Misfit> first_;
+};
 
 }  // namespace
 
@@ -205,17 +165,22 @@ syntax::ExprId start_of(const syntax::Program& program, const Recursion& recursi
   return std::get<syntax::Blocks>(node).blocks[recursion.loop->head.index].body;
 }
 
-Result<Plan, Misfit> plan_of(const syntax::Program& program, syntax::Roles roles) {
-  Plan plan{.recursions = recursions_of(program, roles), .roles = std::move(roles)};
-  for (const syntax::ExprId assumption : program.assumptions)
-    plan.invariants.merge(methods_called_in(program, plan.roles, assumption));
-  try {
-    Planner(program, plan).run();
-  } catch (Misfit& misfit) {
-    return Failure{std::move(misfit)};
-  }
-  if (auto misfit = misfit_of_method(program, plan.roles)) return Failure{*std::move(misfit)};
-  return plan;
+std::string sentence_of(const Misfit& misfit, const std::function<std::string(MethodId)>& name_of) {
+  const std::string subject = misfit.pass ? name_of(*misfit.pass) : "the method";
+  const std::string callee = misfit.callee ? name_of(*misfit.callee) : "";
+  // Only generated methods have such names.
+  const bool is_named = !callee.empty() && callee.find_first_of("-$") == std::string::npos;
+  return subject + (is_named ? " calls " + callee + ", which " : " ") + misfit.reason;
+}
+
+Result<Plan, std::vector<Misfit>> plan_of(const syntax::Program& program, syntax::Roles roles) {
+  auto plan = Attempts(program, roles).plan();
+  const auto misfit = misfit_of_method(
+      program, plan ? plan.value().roles : first_plan(program, std::move(roles)).roles);
+  if (!misfit) return plan;
+  std::vector<Misfit> all = plan ? std::vector<Misfit>{} : plan.error();
+  all.push_back(*misfit);
+  return Failure{std::move(all)};
 }
 
 }  // namespace heapsum::unfold

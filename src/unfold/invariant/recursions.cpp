@@ -37,7 +37,8 @@ class CallGraph {
     for (const ExprId e : parts_of(program_, roles_, whole)) {
       const auto* call = std::get_if<syntax::Invoke>(&program_[e].node);
       if (call == nullptr || roles_.printers.contains(call->target) ||
-          roles_.boxers.contains(call->target))
+          roles_.boxers.contains(call->target) || roles_.skipped.contains(call->target) ||
+          roles_.identities.contains(call->target) || roles_.on_sets.contains(call->target))
         continue;
       all.insert(call->target);
       if (call->of_class || !program_[call->target].overridden) continue;
@@ -199,11 +200,15 @@ std::vector<ExprId> parts_of(const Program& program, const syntax::Roles& roles,
   std::vector all{whole};
   for (std::size_t i = 0; i < all.size(); ++i) {
     const syntax::Node& node = program[all[i]].node;
-    if (roles.initializations.contains(all[i]) || std::holds_alternative<syntax::Throw>(node))
-      continue;
+    if (roles.starts.contains(all[i]) || std::holds_alternative<syntax::Throw>(node)) continue;
     std::ranges::copy(syntax::children(node), std::back_inserter(all));
   }
   return all;
+}
+
+ExprId without_identity(const Program& program, const syntax::Roles& roles, ExprId e) {
+  const auto* call = std::get_if<syntax::Invoke>(&program[e].node);
+  return call != nullptr && roles.identities.contains(call->target) ? call->arguments[0] : e;
 }
 
 bool jumps_out_of(const Program& program, ExprId whole) {
@@ -227,7 +232,8 @@ std::vector<Recursion> recursions_of(const Program& program, const syntax::Roles
   methods.merge(graph.callees({methods.begin(), methods.end()}));
   std::vector<Recursion> all;
   for (const MethodId m : methods) {
-    if (graph.callees({m}).contains(m)) all.push_back(recursion_of(program, m));
+    if (!roles.facts.contains(m) && graph.callees({m}).contains(m))
+      all.push_back(recursion_of(program, m));
     LoopFinder(program, roles, m).add_to(all);
   }
   return all;
@@ -239,7 +245,7 @@ std::vector<Recursion> recursions_under(const Program& program, const syntax::Ro
   std::vector<Recursion> all;
   std::set<MethodId> seen, active, called_again;
   const auto visit = [&](const auto& self, MethodId m) -> void {
-    if (active.contains(m) && called_again.insert(m).second)
+    if (active.contains(m) && !roles.facts.contains(m) && called_again.insert(m).second)
       all.push_back(recursion_of(program, m));
     if (!seen.insert(m).second) return;
     LoopFinder(program, roles, m).add_to(all);

@@ -24,6 +24,10 @@ std::set<syntax::MethodId> methods_of_entry(const syntax::Program& program,
 std::vector<syntax::ExprId> parts_of(const syntax::Program& program, const syntax::Roles& roles,
                                      syntax::ExprId whole);
 
+/// Returns the argument if the expression calls one of `Roles::identities`, and else the expression.
+syntax::ExprId without_identity(const syntax::Program& program, const syntax::Roles& roles,
+                                syntax::ExprId e);
+
 /// True if a part of the expression jumps to a loop or a block around it.
 bool jumps_out_of(const syntax::Program& program, syntax::ExprId whole);
 

@@ -176,7 +176,7 @@ class Existence::Lesson {
       Rewriter instance(logic_);
       put_calls(instance, pattern_of(child).calls, child);
       conjuncts.push_back(instance(lemma.formula));
-      conjuncts.push_back(logic_.negated(logic_.same(root_of(logic_, child[0]), logic_.null)));
+      conjuncts.push_back(logic_.negated(logic_.is_end(root_of(logic_, child[0]))));
       if (lemma.sets_links) subject.new_roots.push_back(root_of(logic_, child[0]));
       below = std::max(below, lemma.levels);
     }

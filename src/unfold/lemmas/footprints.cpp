@@ -99,7 +99,7 @@ bool Footprints::drop_unproved(Facts& facts, RecursionId id) {
                                parent) > 0)
           calls.push_back(is_good(*call));
       children.push_back(logic_.either(
-          logic_.same(child, logic_.null),
+          logic_.is_end(child),
           logic_.both(logic_.same(logic_.content(*parent, child), root), logic_.any(calls))));
     }
     return !facts.refutes(logic_.negated(logic_.all(children)));
@@ -110,7 +110,7 @@ bool Footprints::drop_unproved(Facts& facts, RecursionId id) {
   Exprs places{logic_.same(object, root)};
   for (const std::size_t link : own.links) {
     const Expr child = logic_.content(*fields_.at(link), root);
-    Exprs known{logic_.negated(logic_.same(child, logic_.null))};
+    Exprs known{logic_.negated(logic_.is_end(child))};
     for (const Level::Call* call : covering(id, child))
       known.push_back(logic_.implies(is_good(*call), bounds_of(*call, object, {})));
     places.push_back(logic_.all(known));
@@ -143,6 +143,18 @@ bool Footprints::has_ordered_keys(RecursionId id) const {
   });
 }
 
+bool lacks_footprints(const syntax::Program& program, const Plan& plan) {
+  if (plan.is_tree || plan.recursions.empty()) return false;
+  const Limits limits{.of_solver = {.effort = solver::kBriefEffort}};
+  Costs costs;
+  Logic logic(program, plan);
+  Facts facts(logic, limits, costs);
+  const Footprints footprints(logic, facts);
+  for (RecursionId id = 0; id < plan.recursions.size(); ++id)
+    if (footprints.has_ordered_keys(id) || footprints.has_parents(id)) return false;
+  return true;
+}
+
 // UNFOLD unfold/separate                                     ours
 //   from   (F W t)                        (λ f a… n v) is in W, with the root r
 //   when   λ holds and v is good; and t breaks a bound of f, or the parents of t lead to null and r is none of them
@@ -159,7 +171,7 @@ Expr Footprints::excludes(const Level::Call& call, const Expr& object, std::uint
     Expr leaves = logic_.no;
     for (const Expr& e : chain | std::views::reverse)
       leaves =
-          logic_.either(logic_.same(e, logic_.null),
+          logic_.either(logic_.is_end(e),
                         logic_.both(logic_.negated(logic_.same(e, root_of(logic_, call))), leaves));
     reasons.push_back(leaves);
   }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Rule unfold/separate: lemmas that show an object to lie outside a subtree.
 //
-// An object lies *below* a root if the links of a recursion lead from the root to it, in the input heap. Two kinds of lemma
+// An object lies *below* a root if the links of a recursion lead from the root to it, in the input heap. The sentinel
+// lies below none. Two kinds of lemma
 // speak of all objects below the root of a good call, and each is proved by induction on one level with arbitrary aliases:
 //
 //   bound    a number of the object is less or greater than one of the call's arguments, as a key is in a search tree
@@ -28,6 +29,7 @@ class Footprints {
                 const Reader& read);
   /// True if the bounds enclose a key from both sides, which tells all subtrees apart.
   [[nodiscard]] bool has_ordered_keys(RecursionId id) const;
+  [[nodiscard]] bool has_parents(RecursionId id) const { return !lemmas_[id].parents.empty(); }
   /// Holds of each object below the root, if the call is made and good.
   Expr bounds_of(const Level::Call& call, const Expr& object, const Reader& read);
 

@@ -21,7 +21,9 @@ class Frames::Step {
             logic_.fresh_function({root_.get_sort(), root_.get_sort()}, logic_.yes.get_sort())),
         new_{arbitrary_arguments(logic_, id)} {
     new_.arguments[logic_.plan.recursions[id].root] = root_;
-    new_.results = evaluated(logic_, recording(logic_, new_, after()), id, new_.arguments);
+    Hooks hooks = recording(logic_, new_, after());
+    doubt_skipped(logic_, hooks, [this] { return logic_.yes; });
+    new_.results = evaluated(logic_, hooks, id, new_.arguments);
   }
 
   /// Uses the lemmas of the callees as they stand.
@@ -41,8 +43,8 @@ class Frames::Step {
       for (const Expr& below : below_)
         facts.add(logic_.implies(
             outside_(root_, other),
-            logic_.both(outside_(below, other), logic_.implies(logic_.same(below, other),
-                                                               logic_.same(other, logic_.null)))));
+            logic_.both(outside_(below, other),
+                        logic_.implies(logic_.same(below, other), logic_.is_end(other)))));
     return facts.refutes(logic_.negated(logic_.all(goals)));
   }
 
@@ -84,7 +86,8 @@ class Frames::Step {
           changed_.emplace(f.number,
                            logic_.fresh_function({holder.get_sort()}, logic_.sort_of(f.type)));
         const Expr content = changed_.at(f.number)(holder);
-        if (is_typed_.insert(content).second) types_.push_back(logic_.has_type(content, f.type));
+        if (is_typed_.insert(content).second)
+          types_.push_back(logic_.has_type(content, f.declared));
         return content;
       }
       const std::set<std::size_t>& links = frames_.footprints_.links(id_);
@@ -135,7 +138,7 @@ void Frames::find_inputs() {
     const Expr origin = origin_of(logic_, e);
     const auto is_origin = [&](const Expr& argument) { return is(argument, origin); };
     const bool is_input =
-        is(origin, logic_.statics)
+        is(origin, logic_.statics) || is(origin, logic_.self)
             ? !is(e, origin)
             : std::ranges::any_of(frame.level.arguments, is_origin) &&
                   !is_origin(frame.level.arguments[logic_.plan.recursions[id].root]);
@@ -227,12 +230,17 @@ Expr Frames::related(const Level::Call& old, const Exprs& arguments, const Heaps
   Exprs all{results == Results::good ? is_valid(logic_, old.recursion, old.results) : logic_.yes};
   for (std::size_t i = 0; i < frame.inputs.size(); ++i) {
     const Expr& input = frame.inputs[i];
-    if (logic_.is_reference(input))
-      all.push_back(logic_.has_usual_class(after(input), type_of(old.recursion, input)));
+    if (logic_.is_reference(input)) {
+      const syntax::Type type = type_of(old.recursion, input);
+      all.push_back(logic_.has_usual_class(after(input), type));
+      if (logic_.plan.keys && type.of == logic_.plan.keys->of)
+        all.push_back(logic_.has_type(after(input), type));
+    }
     if (lemma.relations[i] == Relation::free) continue;
     Exprs cases;
     // Nothing is read through null.
-    for (Expr e = input; logic_.field_of(e) != nullptr && !is(e.arg(0), logic_.statics);) {
+    for (Expr e = input; logic_.field_of(e) != nullptr && !is(e.arg(0), logic_.statics) &&
+                         !logic_.is_constant(e.arg(0));) {
       e = e.arg(0);
       cases.insert(cases.end(), {is_null(before(e)), is_null(after(e))});
     }

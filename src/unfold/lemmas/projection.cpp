@@ -32,6 +32,7 @@ class Projection {
       : logic_(logic), value_(value), subject_(subject) {
     for (const Expr& constant : subject.inner_constants) is_inner_.emplace(constant, true);
     objects_.emplace(logic.null, logic.null);
+    objects_.emplace(value(logic.end), logic.end);
     objects_.emplace(value(subject.root), subject.root);
     is_inner(subject.formula);
   }

@@ -87,6 +87,7 @@ class Integers {
   static Expr quotient(const Expr& a, const Expr& b) { return z3::ite(a >= 0, a / b, -((-a) / b)); }
 
   [[nodiscard]] Expr masked(const Expr& a, const Expr& mask) const {
+    if (literal_in(mask) == -1 && is(unwrapped(a), a)) return a;
     const std::int64_t bits = literal_in(mask).value_or(-1);
     if (bits >= 0 && std::has_single_bit(static_cast<std::uint64_t>(bits) + 1))
       return z3::mod(a, (mask + 1).simplify());

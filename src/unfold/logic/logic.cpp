@@ -28,7 +28,10 @@ Logic::Logic(const syntax::Program& of, const Plan& by)
       null(fresh(reference_)),
       self(fresh(reference_)),
       statics(fresh(reference_)),
-      printed(fresh(reference_)) {
+      printed(fresh(reference_)),
+      opaque(fresh(reference_)),
+      visited(fresh(reference_)),
+      end(find_constants()) {
   // Two tags for each class, and one for the constants.
   for (std::size_t i = 0; i <= kFreeTokens + 2 * program.classes.size(); ++i)
     tokens_.push_back(fresh(token_));
@@ -45,6 +48,7 @@ void Logic::find_classes_of_input() {
   };
   if (program.has_this()) add(program.entry_owner);
   if (program.statics) add(*program.statics);
+  if (plan.roles.class_of_end) add(*plan.roles.class_of_end);
   if (!program.constants.empty()) add(*program.string);
   for (const syntax::Parameter& p : program[program.entry].parameters)
     open.push_back(p.type.resolved);
@@ -82,6 +86,8 @@ Expr Logic::axioms() {
   Exprs facts{z3::distinct(tokens), tag_(null) == tokens_[0]};
   if (program.has_this()) facts.push_back(has_tag(self, program.entry_owner, Origin::input));
   if (program.statics) facts.push_back(has_tag(statics, *program.statics, Origin::input));
+  if (plan.visiting) facts.emplace_back(tag_(visited) == tokens_[0]);
+  facts.push_back(axioms_of_constants());
   return all(facts);
 }
 
@@ -113,8 +119,27 @@ Expr Logic::choose(const Expr& condition, const Expr& a, const Expr& b) const {
   if (is(a, no)) return both(negated(condition), b);
   if (is(b, yes)) return implies(condition, a);
   if (is(b, no)) return both(condition, a);
-  return kind_of(condition) == Z3_OP_NOT ? z3::ite(condition.arg(0), b, a)
-                                         : z3::ite(condition, a, b);
+  const Expr choice =
+      kind_of(condition) == Z3_OP_NOT ? z3::ite(condition.arg(0), b, a) : z3::ite(condition, a, b);
+  return is_reference(a) ? flattened(choice) : choice;
+}
+
+/// Much code walks a choice of references as a tree. A large one has each of its leaves once, or swaps would double it.
+Expr Logic::flattened(const Expr& choice) const {
+  constexpr std::size_t kMostBranches = 12;
+  std::size_t branches = 0;
+  for (Exprs open{choice}; !open.empty() && branches <= kMostBranches;) {
+    const Expr e = open.back();
+    open.pop_back();
+    if (kind_of(e) != Z3_OP_ITE) continue;
+    ++branches;
+    open.insert(open.end(), {e.arg(1), e.arg(2)});
+  }
+  if (branches <= kMostBranches) return choice;
+  const std::vector<Leaf> all = leaves(choice);
+  Expr flat = all.back().value;
+  for (std::size_t i = all.size() - 1; i-- > 0;) flat = z3::ite(all[i].when, all[i].value, flat);
+  return flat;
 }
 
 bool Logic::is_like_literal(const Expr& e) const {
@@ -201,10 +226,13 @@ const Field& Logic::field(ClassId of, syntax::FieldSlot slot) {
     for (owner = ClassId(0U); !is_covariant(owner);) owner = ClassId(owner.index() + 1);
   const Field*& known = by_slot_[{owner, slot}];
   if (known != nullptr) return *known;
-  const syntax::Type type = declared.type.resolved;
+  const bool is_key = plan.keys && plan.keys->fields.contains({owner, slot});
+  const syntax::Type type =
+      is_key ? syntax::Type{syntax::Type::Kind::object, plan.keys->of} : declared.type.resolved;
   known = &fields_.emplace_back(Field{fresh_function({reference_}, sort_of(type)), owner, slot,
                                       type, fields_.size(), plan.links.contains({owner, slot}),
-                                      declared.is_ghost});
+                                      declared.is_ghost, declared.type.resolved,
+                                      is_key && !plan.keys->may_be_null});
   by_function_.emplace(known->content, known);
   return *known;
 }
@@ -217,26 +245,55 @@ const Field* Logic::field_of(const Expr& e) const {
 Expr Logic::content(const Field& f, const Expr& holder) const {
   if (const Field* holding = boxed_in(holder))
     return holding == &f ? holder.arg(0) : default_of(f.type);
+  if (const auto known = constants_.find(holder); known != constants_.end()) {
+    if (is(holder, end) && in_end_.contains(f.number)) return in_end_.at(f.number);
+    if (!is(holder, end) && plan.roles.ordinal == syntax::FieldOf(f.owner, f.slot))
+      return number(known->second);
+  }
   return f.is_ghost || is(holder, null) ? default_of(f.type) : f.content(holder);
 }
 
 Expr Logic::is_input(const Expr& value, syntax::Type type) {
+  if (type.is_floating()) return yes;
   if (type.is_number()) {
     const guard::IntRange range = guard::range_of(semantics::number_type(type.kind));
     return both(at_most(number(range.least), value), at_most(value, number(range.greatest)));
   }
   if (type.kind != syntax::Type::Kind::object) return yes;
   Exprs cases{same(value, null)};
-  for (const ClassId of : subclasses(type.of))
-    if (may_be_input(of, type.of)) cases.push_back(has_tag(value, of, Origin::input));
-  if (!program.constants.empty() && syntax::is_subclass(program, *program.string, type.of))
-    cases.push_back(has_tag(value, *program.string, Origin::constant));
-  return any(cases);
+  if (is_of_input_ && type.of == program.object)
+    cases.emplace_back((*is_of_input_)(tag_of(value)));
+  else
+    for (const Expr& one : tags_of_input(type.of)) cases.push_back(same(tag_of(value), one));
+  return both(any(cases), is_known_object(value, type));
+}
+
+Exprs Logic::tags_of_input(ClassId declared) {
+  Exprs tags;
+  for (const ClassId of : subclasses(declared))
+    if (may_be_input(of, declared)) tags.push_back(tag(of, Origin::input));
+  if (!program.constants.empty() && syntax::is_subclass(program, *program.string, declared))
+    tags.push_back(tag(*program.string, Origin::constant));
+  return tags;
+}
+
+Expr Logic::name_classes_of_any_object() {
+  constexpr std::size_t kFewClasses = 16;
+  const Exprs tags = program.object ? tags_of_input(*program.object) : Exprs{};
+  if (tags.size() <= kFewClasses) return yes;
+  const ExprSet of_input(tags.begin(), tags.end());
+  is_of_input_ = fresh_function({token_}, yes.get_sort());
+  Exprs facts;
+  for (const Expr& one : tokens_)
+    facts.push_back(of_input.contains(one) ? Expr((*is_of_input_)(one))
+                                           : negated((*is_of_input_)(one)));
+  return all(facts);
 }
 
 Expr Logic::holds_input(const Field& f, const Expr& holder) {
   const Expr value = content(f, holder);
-  if (!is_covariant(f.owner) || !f.type.is_reference()) return is_input(value, f.type);
+  if (plan.roles.full_mask == syntax::FieldOf(f.owner, f.slot)) return same(value, number(-1));
+  if (!is_covariant(f.owner) || !f.type.is_reference()) return is_input(value, f.declared);
   Exprs by_class;
   for (std::size_t i = 0; i < program.classes.size(); ++i)
     if (const ClassId of(i); is_covariant(of))
@@ -245,8 +302,24 @@ Expr Logic::holds_input(const Field& f, const Expr& holder) {
   return all(by_class);
 }
 
+Expr Logic::has_key(const Field& f, const Expr& holder) const {
+  if (!f.is_required) return yes;
+  return either(has_end() ? same(holder, end) : no, negated(same(content(f, holder), null)));
+}
+
+Expr Logic::has_keys(const Expr& node) {
+  Exprs each;
+  for (const syntax::FieldOf& key : plan.keys ? plan.keys->fields : std::set<syntax::FieldOf>{}) {
+    const Field& f = field(key);
+    each.push_back(implies(is_of(node, subclasses(key.first)),
+                           both(is_input(content(f, node), f.type), has_key(f, node))));
+  }
+  return all(each);
+}
+
 Expr Logic::has_type(const Expr& value, syntax::Type type) {
   if (type.kind != syntax::Type::Kind::object) return is_input(value, type);
+  if (is_of_input_ && type.of == program.object) return yes;
   return either(same(value, null), is_of(value, subclasses(type.of)));
 }
 

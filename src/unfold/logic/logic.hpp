@@ -57,6 +57,9 @@ struct Field {
   std::size_t number;  // in the order of first use
   bool is_link;        // a recursion descends along it
   bool is_ghost;
+  syntax::Type
+      declared{};  // `type` is narrower for a key, which the method may still overwrite with anything
+  bool is_required = false;  // a key that is not null in any node of the structure
 };
 
 /// One case of a term that is a tree of `if`.
@@ -102,11 +105,26 @@ class Logic {
   Expr fresh(syntax::Type type) { return fresh(sort_of(type)); }
   z3::func_decl fresh_function(const std::vector<z3::sort>& domain, const z3::sort& range);
 
+  // Constants.
+  /// Returns the value of a static field that nothing writes after its initializer.
+  std::optional<Expr> constant(syntax::FieldSlot slot);
+  /// True for the sentinel and for a constant of an enum. They are the same in every heap.
+  [[nodiscard]] bool is_constant(const Expr& e) const { return constants_.contains(e); }
+  [[nodiscard]] bool has_end() const { return !is(end, null); }
+  /// States that the reference is null or the sentinel.
+  [[nodiscard]] Expr is_end(const Expr& e) const { return either(same(e, null), same(e, end)); }
+  /// Returns the reads that a witness needs for the constants.
+  std::vector<std::pair<const Field*, Expr>> reads_of_constants();
+  /// Returns the number of constants if the type is an enum that the plan knows.
+  [[nodiscard]] std::optional<std::int64_t> size_of_enum(syntax::Type type) const;
+  const Field& ordinal() { return field(*plan.roles.ordinal); }
+
   // Objects.
 
   /// True for an array of references. All these share their fields, whose `type` is then that of only one of them.
   [[nodiscard]] bool is_covariant(syntax::ClassId of) const;
   const Field& field(syntax::ClassId of, syntax::FieldSlot slot);
+  const Field& field(const syntax::FieldOf& f) { return field(f.first, f.second); }
   [[nodiscard]] const std::deque<Field>& fields() const { return fields_; }
   /// Returns null unless the term is the content of a field.
   [[nodiscard]] const Field* field_of(const Expr& e) const;
@@ -114,9 +132,16 @@ class Logic {
   [[nodiscard]] Expr content(const Field& f, const Expr& holder) const;
   /// States that the input may hold the value in a field or parameter of the type.
   Expr is_input(const Expr& value, syntax::Type type);
-  /// The same for the content of a field. The class of an array decides the type of its elements.
+  /// From now on, one predicate stands for the many classes that an input of the type Object may have. Returns its axioms. A model
+  /// may then give an object no class, so this suits only proofs.
+  Expr name_classes_of_any_object();
+  /// The same as `is_input` for the content of a field. The class of an array decides the type of its elements.
   Expr holds_input(const Field& f, const Expr& holder);
-  /// The same for a value that the method may have stored.
+  /// States that a required key is not null. The sentinel has none.
+  [[nodiscard]] Expr has_key(const Field& f, const Expr& holder) const;
+  /// States what the implied invariant says of the keys of a node. That holds only of the nodes of the structure.
+  Expr has_keys(const Expr& node);
+  /// The same as `is_input` for a value that the method may have stored.
   Expr has_type(const Expr& value, syntax::Type type);
   /// States that the value has no class for which `is_usual` is false. That holds of all values in a call on the input.
   Expr has_usual_class(const Expr& value, syntax::Type type);
@@ -146,6 +171,12 @@ class Logic {
   /// True if the term is a literal, has a known sign, or is a choice that has such a term.
   [[nodiscard]] bool is_like_literal(const Expr& e) const;
   void find_classes_of_input();
+  Expr find_constants();
+  Expr value_of(const syntax::Initial& initial, const Expr& sentinel);
+  Expr axioms_of_constants();
+  Exprs tags_of_input(syntax::ClassId declared);
+  Expr is_known_object(const Expr& value, syntax::Type type);
+  [[nodiscard]] Expr flattened(const Expr& choice) const;
   [[nodiscard]] bool may_be_input(syntax::ClassId of, syntax::ClassId declared) const;
   [[nodiscard]] Expr joined(const Exprs& parts, const Expr& neutral) const;
 
@@ -155,6 +186,7 @@ class Logic {
   int names_ = 0;
   z3::func_decl tag_;
   Exprs tokens_;
+  std::optional<z3::func_decl> is_of_input_;
   ExprMap<int> signs_;
   std::set<syntax::ClassId> of_input_;  // the classes that some new object of the input may have
   std::deque<Field> fields_;
@@ -162,11 +194,17 @@ class Logic {
   std::unordered_map<Z3_func_decl, const Field*> by_function_, boxed_;
   std::map<syntax::ClassId, std::vector<syntax::ClassId>> subclasses_;
   std::map<std::size_t, z3::func_decl> boxes_;  // by the number of the field
+  ExprMap<std::int64_t> constants_;             // with the ordinal of an enum's
+  std::map<std::size_t, Expr> in_end_;          // by the number of the field
 
  public:
   const Expr yes, no, null;
   /// The entry's receiver, the holder of the static fields, and what a printer returns.
   const Expr self, statics, printed;
+  /// An object that the invariant may pass on but not use, and its set of visited nodes.
+  const Expr opaque, visited;
+  /// What stands for an empty subtree: the sentinel, or null.
+  const Expr end;
   /// A cache of `is_valid`.
   std::map<RecursionId, Expr> results_of_null;
 };

@@ -28,7 +28,7 @@ Exprs Rewriter::operator()(const Exprs& all) {
 /// The terms are those of one level of an invariant, whose depth is limited.
 Expr Rewriter::operator()(const Expr& e) {
   if (const auto known = images_.find(e); known != images_.end()) return known->second;
-  if (e.num_args() == 0) return e;
+  if (e.num_args() == 0 || logic_.is_constant(e)) return e;
   const Expr image = rebuilt(e, (*this)(operands_of(e)));
   images_.emplace(e, image);
   return image;

@@ -12,11 +12,15 @@ Calls::Calls(Logic& logic, Facts& facts, Ranges& ranges, std::uint32_t levels)
       facts_(facts),
       ranges_(ranges),
       levels_(levels),
-      claim_(logic.fresh_function({logic.null.get_sort()}, logic.token(0).get_sort())) {}
+      claim_(logic.fresh_function({logic.null.get_sort()}, logic.token(0).get_sort())),
+      place_(logic.fresh_function({logic.null.get_sort()}, logic.context().int_sort())) {}
 
 Expr Calls::read(const Field& f, const Expr& holder) {
   const Expr content = logic_.content(f, holder);
-  if (f.is_ghost || !facts_.note(is_read_, content)) return content;
+  const Field* holding = logic_.field_of(content);
+  // A field of a constant has a literal, or the content of another field.
+  if (holding != &f) return holding != nullptr ? read(*holding, content.arg(0)) : content;
+  if (!facts_.note(is_read_, content)) return content;
   facts_.append(reads_, content);
   facts_.add(logic_.holds_input(f, holder));
   if (f.is_link && facts_.note(entered_, holder)) facts_.add(claim(holder, 0));
@@ -37,6 +41,41 @@ const Subtree* Calls::subtree_at(const Expr& root) const {
   return found == by_root_.end() || subtrees_[found->second].calls.empty()
              ? nullptr
              : &subtrees_[found->second];
+}
+
+bool Calls::is_in_tree(Expr path) const {
+  const Plan& plan = logic_.plan;
+  if (!plan.is_tree) return false;
+  const Field* f = nullptr;
+  while ((f = logic_.field_of(path)) != nullptr && f->is_link) path = path.arg(0);
+  if (!plan.root) return is(path, logic_.self);
+  return f != nullptr && syntax::FieldOf(f->owner, f->slot) == plan.root &&
+         (is(path.arg(0), logic_.self) || is(path.arg(0), logic_.statics));
+}
+
+Expr Calls::is_made(const Subtree& subtree) const {
+  Exprs guards;
+  for (const std::size_t i : subtree.calls) guards.push_back(calls_[i].guard);
+  return logic_.any(guards);
+}
+
+// UNFOLD unfold/tree                                         ours
+//   from   (F W t)                        a valid input is a tree; r and p are paths of links from its root
+//   when   calls on r and on p are made, t = p, and p does not lead through r
+//   to     t does not lie below r
+Expr Calls::lies_beside(const Expr& root, const Expr& object) const {
+  if (!is_in_tree(root)) return logic_.no;
+  const auto is_beside = [&](const Subtree& other) {
+    for (Expr e = other.root; !is(e, root); e = e.arg(0))
+      if (logic_.field_of(e) == nullptr) return is_in_tree(other.root);
+    return false;
+  };
+  Exprs cases;
+  const Subtree* own = is_in_tree(object) ? subtree_at(object) : nullptr;
+  for (const Subtree& other : subtrees_)
+    if ((own == nullptr || own == &other) && is_beside(other))
+      cases.push_back(logic_.both(is_made(other), logic_.same(object, other.root)));
+  return logic_.both(is_made(*subtree_at(root)), logic_.any(cases));
 }
 
 bool Calls::is_awake(const Expr& object) const {
@@ -109,7 +148,11 @@ Exprs Calls::wait(const Level::Call& made, std::uint32_t level) {
     for (std::size_t i = 0; i < call.results.size(); ++i)
       if (call.results[i].is_int())
         facts_.add(logic_.is_input(call.results[i], recursion.results[i]));
-    facts_.add(logic_.implies(call.guard, logic_.negated(logic_.same(subtree.root, logic_.null))));
+    facts_.add(logic_.implies(call.guard, logic_.negated(logic_.is_end(subtree.root))));
+    if (logic_.plan.keys) facts_.add(logic_.implies(call.guard, logic_.has_keys(subtree.root)));
+    if (is_in_tree(subtree.root))
+      facts_.add(logic_.implies(call.guard,
+                                place_(subtree.root) == static_cast<int>(index_of(subtree.root))));
     if (subtree.is_awake) {
       due_.push_back(*known);
     } else {
@@ -152,6 +195,7 @@ void Calls::wake(const Expr& object) {
 }
 
 void Calls::assume(const Exprs& roots) {
+  for (const auto& [f, holder] : logic_.reads_of_constants()) read(*f, holder);
   Exprs holders;
   Hooks outside = hooks(logic_.yes, 0);
   outside.read = [&](const Field& f, const Expr& holder) {

@@ -2,7 +2,8 @@
 // The calls of the invariant on the input heap, each of which waits or is unfolded.
 //
 // Promise: each fact that this states is true of every valid input within the levels, if `live` says which calls the invariant
-// makes and the results are theirs. So no input is lost, whenever a call is unfolded. No subtree is taken to be fresh or disjoint.
+// makes and the results are theirs. So no input is lost, whenever a call is unfolded. Subtrees are taken to be disjoint only
+// if the plan says so.
 #pragma once
 
 #include <deque>
@@ -50,6 +51,12 @@ class Calls {
   /// States that nobody has read a link of the object, and that no other claim with another token is on it.
   [[nodiscard]] Expr claim(const Expr& object, std::size_t token) const;
 
+  /// True if a valid input is a tree, and the term is a path of links from its root.
+  [[nodiscard]] bool is_in_tree(Expr path) const;
+  [[nodiscard]] Expr is_made(const Subtree& subtree) const;
+  /// If this holds, the object is another node of that tree than those below the root. Requires: a call has this root.
+  [[nodiscard]] Expr lies_beside(const Expr& root, const Expr& object) const;
+
   [[nodiscard]] const std::deque<Call>& all() const { return calls_; }
   [[nodiscard]] const std::deque<Subtree>& subtrees() const { return subtrees_; }
   /// Returns null if no call has this root, as it is spelled.
@@ -70,7 +77,7 @@ class Calls {
   Facts& facts_;
   Ranges& ranges_;
   std::uint32_t levels_;
-  z3::func_decl claim_;
+  z3::func_decl claim_, place_;
   std::deque<Call> calls_;
   std::deque<Subtree> subtrees_;
   ExprMap<std::size_t> by_root_;

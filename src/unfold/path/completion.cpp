@@ -22,9 +22,7 @@ Exprs Completion::assumptions() const {
 //   to     the path has a valid input
 Completion::Closure Completion::closure_of(const Subtree& subtree) {
   Closure closure{&subtree, logic_.fresh(logic_.yes.get_sort()), subtree.calls.size(), 0};
-  Exprs guards;
-  for (const std::size_t i : subtree.calls) guards.push_back(calls_.all()[i].guard);
-  Exprs cases{logic_.negated(logic_.any(guards))};
+  Exprs cases{logic_.negated(calls_.is_made(subtree))};
   if (lemmas_ != nullptr) {
     const Existence::Condition exists = lemmas_->of(subtree, calls_);
     cases.push_back(exists.as_it_is);

@@ -65,7 +65,7 @@ class TermPrinter {
     if (logic_.boxed_in(e) != nullptr) return part(e.arg(0));
     if (const auto call = results_.find(e); call != results_.end())
       return result_of(*call->second, e);
-    if (logic_.is_tag(e)) return "class of " + operand(e.arg(0));
+    if (const auto test = test_of_class(e)) return *test;
     Exprs operands = operands_of(e);
     switch (const Z3_decl_kind kind = kind_of(e)) {
       case Z3_OP_NOT: return negation_of(operands[0]);
@@ -83,8 +83,25 @@ class TermPrinter {
     }
   }
 
+  /// A test of a class has a case for each origin, of which an input has only one.
+  std::optional<std::string> test_of_class(const Expr& e) {
+    std::vector<std::string> classes;
+    const Exprs cases = kind_of(e) == Z3_OP_OR ? operands_of(e) : Exprs{e};
+    for (const Expr& one : cases) {
+      if (kind_of(one) != Z3_OP_EQ || !logic_.is_tag(one.arg(0)) ||
+          !is(one.arg(0), cases[0].arg(0)))
+        return std::nullopt;
+      for (syntax::ClassId of; of.index() < logic_.program.classes.size(); ++of.value)
+        if (is(one, logic_.has_tag(one.arg(0).arg(0), of, guard::Kind::Origin::input)))
+          classes.push_back(logic_.program[of].name);
+    }
+    if (classes.empty()) return "false";
+    return fmt::format("{} instanceof {}", operand(cases[0].arg(0).arg(0)),
+                       fmt::join(classes, " | "));
+  }
+
   std::string negation_of(const Expr& e) {
-    if (kind_of(e) == Z3_OP_EQ) return joined(operands_of(e), "!=");
+    if (kind_of(e) == Z3_OP_EQ && !logic_.is_tag(e.arg(0))) return joined(operands_of(e), "!=");
     return kind_of(e) == Z3_OP_LE ? joined({e.arg(1), e.arg(0)}, "<") : "not " + operand(e);
   }
 

@@ -96,7 +96,8 @@ class InputReader {
     for (std::size_t i = 0; i < heap_.objects.size(); ++i)
       objects_.emplace(places_.emplace_back(value(given_object(s_, i))), i);
     for (std::size_t i = 0; i < heap_.arguments.size(); ++i)
-      heap_.arguments[i] = input_value(value(s_.mirror.roots()[i + 1]));
+      if (!program_[program_.entry].parameters[i].type.resolved.is_floating())
+        heap_.arguments[i] = input_value(value(s_.mirror.roots()[i + 1]));
     for (std::size_t i = 0; i < heap_.objects.size(); ++i)
       if (semantics::constant_at(program_, i) == nullptr) fill(i);
     return std::move(heap_);
@@ -132,8 +133,9 @@ class InputReader {
       const Field& field = s_.logic.field(of, FieldSlot(f));
       const auto& known = contents_[holder];
       const auto content = known.find(field.number);
-      const InputValue v = content != known.end() ? input_value(content->second)
-                                                  : semantics::default_input(field.type);
+      const InputValue v = content != known.end() && !field.type.is_floating()
+                               ? input_value(content->second)
+                               : semantics::default_input(field.type);
       heap_.objects[i].fields[f] = v;
       if (f == syntax::kLength.index() && syntax::is_array(program_, of))
         heap_.objects[i].fields.resize(1 + static_cast<std::size_t>(std::get<std::int64_t>(v)));

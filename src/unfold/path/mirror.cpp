@@ -5,6 +5,7 @@
 #include <ranges>
 
 #include <heapsum/semantics/input_heap.hpp>
+#include <heapsum/syntax/keeping.hpp>
 
 #include "logic/integers.hpp"
 
@@ -107,6 +108,7 @@ Expr Mirror::read(const guard::Place& place) {
   for (guard::WriteId w = place.after; w != guard::kAtEntry; w = view_.before(w))
     writes.push_back(w);
   Expr value = is(holder, logic_.null) ? logic_.default_of(f.type) : calls_.read(f, holder);
+  if (logic_.plan.roles.full_mask == syntax::FieldOf(f.owner, f.slot)) value = logic_.number(-1);
   if (place.access->is_exclusive && !f.is_ghost)
     facts_.add(
         logic_.implies(logic_.negated(logic_.same(value, logic_.null)), holder_(value) == holder));
@@ -168,16 +170,52 @@ Exprs Mirror::arguments_of(const guard::Call& call) {
   return all;
 }
 
+/// Returns the object that an initializer has stored in the static field.
+std::optional<Expr> Mirror::allocated_in(const std::optional<syntax::FieldOf>& constant) const {
+  for (const auto& [field, holder, value] : heap_.writes)
+    if (is(holder, logic_.statics) && constant == syntax::FieldOf(field->owner, field->slot) &&
+        heap_.allocated.contains(value))
+      return value;
+  return std::nullopt;
+}
+
+/// True if the write stores a constant, or stores in the sentinel the constant of an enum that its initializer has stored there.
+bool Mirror::is_initial(const ChangedHeap::Write& write) const {
+  using syntax::Initial;
+  const syntax::Roles& roles = logic_.plan.roles;
+  if (is(write.holder, logic_.statics)) return roles.constants.contains(write.field->slot);
+  const auto initial = roles.fields_of_end.find(write.field->slot);
+  const auto* of_enum = is(write.holder, logic_.end) && initial != roles.fields_of_end.end()
+                            ? std::get_if<Initial::OfEnum>(&initial->second.value)
+                            : nullptr;
+  return of_enum != nullptr && std::ranges::any_of(roles.constants, [&](const auto& constant) {
+           const auto* other = std::get_if<Initial::OfEnum>(&constant.second.value);
+           return other != nullptr && *other == *of_enum &&
+                  is(allocated_in({{*logic_.program.statics, constant.first}})
+                         .value_or(logic_.null),
+                     write.value);
+         });
+}
+
 Rechecks::Result Mirror::recheck(const guard::Call& call) {
   ChangedHeap heap{.writes = {}, .allocated = heap_.allocated};
+  const std::optional<Expr> sentinel = allocated_in(logic_.plan.roles.end);
+  if (sentinel) heap.allocated.erase(*sentinel);
   // A later test may have shown that a reference is a root.
+  const auto image = [&](const Expr& value) {
+    if (!logic_.is_reference(value)) return value;
+    const Expr known = spelled(value);
+    const bool is_other = !sentinel || is(known, logic_.null) ||
+                          logic_.field_of(known) != nullptr || heap.allocated.contains(known) ||
+                          is(known, logic_.self) || is(known, logic_.statics);
+    return is_other ? known : logic_.choose(logic_.same(known, *sentinel), logic_.end, known);
+  };
   for (const auto& [field, holder, value] : heap_.writes) {
-    const ChangedHeap::Write write{field, spelled(holder),
-                                   logic_.is_reference(value) ? spelled(value) : value};
+    const ChangedHeap::Write write{field, image(holder), image(value)};
     std::erase_if(heap.writes, [&](const ChangedHeap::Write& w) {
       return w.field == write.field && is(w.holder, write.holder);
     });
-    heap.writes.push_back(write);
+    if (!is_initial(write)) heap.writes.push_back(write);
   }
   return rechecks_.call(syntax::MethodId(call.method), arguments_of(call), std::move(heap));
 }
@@ -261,7 +299,7 @@ Expr Mirror::formula(guard::Formula f) {
 }
 
 Expr Mirror::number(guard::NumberTerm t) {
-  if (t.is_literal()) return logic_.number(t.value());
+  if (t.is_literal()) return logic_.number(t.is_float() ? 0 : t.value());
   translate({true, t.node()});
   return images_.at({true, t.node()});
 }
@@ -275,7 +313,7 @@ void Mirror::translate(guard::NodeRef root) {
     if (node.kind == guard::FormulaKind::conjunction)
       return logic_.both(formula(node.left_child()), formula(node.right_child()));
     if (!guard::compares(node.kind) || node.left.is_float())
-      throw Misfit{"meets a floating-point number"};
+      return on_floats({syntax::Type::Kind::boolean});
     return node.kind == guard::FormulaKind::less
                ? logic_.less(number(node.left), number(node.right))
                : logic_.same(number(node.left), number(node.right));
@@ -286,11 +324,17 @@ void Mirror::translate(guard::NodeRef root) {
       [&](guard::NodeRef n) { facts_.note(images_, n, image_of(n)); });
 }
 
+/// A test or a conversion of floating-point numbers may have any result. That admits more paths, which only a verdict can afford.
+Expr Mirror::on_floats(syntax::Type type) {
+  if (!syntax::keeps_invariants(logic_.program)) throw Misfit{"meets a floating-point number"};
+  return logic_.fresh(type);
+}
+
 Expr Mirror::number_of(const guard::NumberNode& node) {
   using enum guard::NumberKind;
   if (node.kind == symbol) return numbers_[node.symbol];
-  if (guard::is_float(node.type) || node.left.is_float())
-    throw Misfit{"meets a floating-point number"};
+  if (guard::is_float(node.type)) return logic_.number(0);
+  if (node.left.is_float()) return on_floats({syntax::Type::Kind::long_integer});
   const Expr a = number(node.left);
   if (node.kind == if_then_else)
     return logic_.choose(formula(node.condition), a, number(node.right));

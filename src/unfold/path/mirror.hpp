@@ -57,6 +57,10 @@ class Mirror {
   [[nodiscard]] Expr spelled(const Expr& reference, unsigned depth = 0) const;
 
   void translate(guard::NodeRef root);
+  [[nodiscard]] std::optional<Expr> allocated_in(
+      const std::optional<syntax::FieldOf>& constant) const;
+  [[nodiscard]] bool is_initial(const ChangedHeap::Write& write) const;
+  Expr on_floats(syntax::Type type);
   Expr number_of(const guard::NumberNode& node);
   std::optional<std::int64_t> magnitude_of(const Expr& number);
   Expr formula(guard::Formula f);

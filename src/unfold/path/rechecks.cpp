@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <ranges>
 
+#include <heapsum/syntax/implied.hpp>
+
 namespace heapsum::unfold {
 
 Expr Rechecks::read(const ChangedHeap& heap, const Field& f, const Expr& holder) {
@@ -63,17 +65,20 @@ Hooks Rechecks::hooks(const ChangedHeap& heap, const Recheck* caller, Endings& e
                        call->ending});
     return call->results;
   };
-  return {
+  Hooks all{
       .read = [this, &heap](const Field& f, const Expr& holder) { return read(heap, f, holder); },
       .call = wait,
       .fail =
           [this, caller, &endings](const Site& site, const Expr& guard) {
             // Only the listed errors get paths. Any other must still keep the call from passing.
             const Frames* frames = caller != nullptr ? frames_() : nullptr;
-            const bool is_listed = frames == nullptr || frames->sites().contains(site);
+            const bool is_listed =
+                site != kSkipped && (frames == nullptr || frames->sites().contains(site));
             endings.push_back({guard, logic_.number(is_listed ? ending_of(site) : kMayNotEnd)});
           },
       .is_object = [this](const Expr& e) { return calls_.is_object(e); }};
+  doubt_skipped(logic_, all, [this] { return logic_.yes; });
+  return all;
 }
 
 Expr Rechecks::first_of(const Endings& endings) const {
@@ -89,14 +94,23 @@ Rechecks::Result Rechecks::call(syntax::MethodId invariant, const Exprs& argumen
   const std::size_t first = rechecks_.size();
   Endings endings;
   std::set<Site> sites;
-  Hooks outside = hooks(facts_.append(heaps_, std::move(heap)), nullptr, endings);
+  const ChangedHeap& now = facts_.append(heaps_, std::move(heap));
+  if (logic_.plan.roles.skipped.contains(invariant)) {
+    const bool is_of_shape = syntax::implied_by(logic_.program[invariant]) == syntax::Implied::tree;
+    return {
+        is_of_shape ? is_tree(now, arguments[0]) : has_keys(now, arguments[0]), first_of({}), {}};
+  }
+  Hooks outside = hooks(now, nullptr, endings);
   outside.fail = [&sites, fail = outside.fail](const Site& site, const Expr& guard) {
     sites.insert(site);
     fail(site, guard);
   };
   const Expr value = evaluated(logic_, outside, invariant, arguments);
   settle(first);
-  return {value, first_of(endings), std::move(sites)};
+  if (invariant != logic_.plan.visiting) return {value, first_of(endings), std::move(sites)};
+  const Expr holds = is_tree(now, arguments[is(arguments[0], logic_.null) ? 1 : 0]);
+  return {logic_.both(holds, value), logic_.choose(holds, first_of(endings), first_of({})),
+          std::move(sites)};
 }
 
 /// True if the method has been at the root, and the call is not on a cycle.
@@ -144,13 +158,16 @@ void Rechecks::open(Recheck& call) {
   facts_.add(logic_.implies(call.guard, logic_.same(call.ending, first_of(endings))));
 }
 
-Expr Rechecks::is_outside(const Recheck& call, const Expr& reference) {
+Expr Rechecks::is_outside(const ChangedHeap& heap, const Expr& root,
+                          const std::set<std::size_t>& links, const Expr& reference) {
   if (kind_of(reference) == Z3_OP_ITE)
-    return logic_.choose(reference.arg(0), is_outside(call, reference.arg(1)),
-                         is_outside(call, reference.arg(2)));
-  if (is(reference, logic_.null) || call.heap->allocated.contains(reference) ||
+    return logic_.choose(reference.arg(0), is_outside(heap, root, links, reference.arg(1)),
+                         is_outside(heap, root, links, reference.arg(2)));
+  if (is(reference, logic_.null) || heap.allocated.contains(reference) ||
       logic_.boxed_in(reference) != nullptr)
     return logic_.yes;
+  Exprs reasons{logic_.is_end(reference), calls_.lies_beside(root, reference)};
+  if (frames_() == nullptr) return logic_.any(reasons);
   Footprints& footprints = frames_()->footprints();
   // The parents of a reference that is no root, such as a parameter, are followed as far as those of any root.
   const Subtree* own = calls_.subtree_at(reference);
@@ -158,10 +175,9 @@ Expr Rechecks::is_outside(const Recheck& call, const Expr& reference) {
   for (const Call& input : calls_.all())
     if (own == nullptr || is(root_of(logic_, input), reference))
       steps = std::max(steps, input.level);
-  Exprs reasons{logic_.same(reference, logic_.null)};
-  for (const std::size_t i : calls_.subtree_at(root_of(logic_, call))->calls) {
+  for (const std::size_t i : calls_.subtree_at(root)->calls) {
     const Call& input = calls_.all()[i];
-    if (std::ranges::includes(footprints.links(input.recursion), footprints.links(call.recursion)))
+    if (std::ranges::includes(footprints.links(input.recursion), links))
       reasons.push_back(
           logic_.both(input.guard, footprints.excludes(input, reference, steps, calls_.reader())));
   }
@@ -197,10 +213,14 @@ Expr Rechecks::matched(const Recheck& call) {
   Frames* frames = subtree != nullptr ? frames_() : nullptr;
   if (frames == nullptr) return logic_.no;
   describe_root(*subtree);
+  const auto lies_outside = [&](const Expr& reference) {
+    return is_outside(*call.heap, subtree->root, frames->footprints().links(call.recursion),
+                      reference);
+  };
   const Frames::Heaps heaps{
       calls_.reader(),
       [&](const Field& f, const Expr& holder) { return read(*call.heap, f, holder); },
-      [&](const Expr& reference) { return is_outside(call, reference); }};
+      lies_outside};
   Exprs unchanged;
   ExprMap<Expr> outside;
   for (const auto& [field, holder, value] : call.heap->writes) {
@@ -208,9 +228,14 @@ Expr Rechecks::matched(const Recheck& call) {
     if (reach == Frames::Reach::nowhere || call.heap->allocated.contains(holder)) continue;
     Expr is_harmless = logic_.same(holder, logic_.null);
     if (reach == Frames::Reach::below_root) {
-      if (!outside.contains(holder)) outside.emplace(holder, is_outside(call, holder));
+      if (!outside.contains(holder)) outside.emplace(holder, lies_outside(holder));
       is_harmless = outside.at(holder);
     }
+    if (logic_.has_end())
+      is_harmless = logic_.choose(
+          logic_.same(holder, logic_.end),
+          logic_.truth(logic_.plan.unread_of_end.contains({field->owner, field->slot})),
+          is_harmless);
     unchanged.push_back(
         logic_.either(is_harmless, logic_.same(value, calls_.read(*field, holder))));
   }

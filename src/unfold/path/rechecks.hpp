@@ -65,7 +65,25 @@ class Rechecks {
   [[nodiscard]] bool is_on_path(const Recheck& call) const;
   void describe_root(const Subtree& subtree);
   Expr matched(const Recheck& call);
-  Expr is_outside(const Recheck& call, const Expr& reference);
+  /// The links are those by which something lies below the root.
+  Expr is_outside(const ChangedHeap& heap, const Expr& root, const std::set<std::size_t>& links,
+                  const Expr& reference);
+
+  // shape.cpp
+  /// A node of the changed heap, and the condition under which the links lead to it.
+  struct Reached {
+    Expr node, guard;
+    bool is_folded;
+  };
+  std::vector<Reached> walk(const ChangedHeap& heap, const Expr& holder);
+  /// States that no write to such a field lies below a folded node.
+  Expr are_untouched(const ChangedHeap& heap, const std::vector<Reached>& nodes,
+                     const std::function<bool(const Field&)>& counts);
+  Expr lies_outside(const ChangedHeap& heap, const Reached& folded, const Expr& reference);
+  Expr is_tree(const ChangedHeap& heap, const Expr& holder);
+  Expr is_no_stranger(const ChangedHeap& heap, const Expr& object);
+  Expr has_keys(const ChangedHeap& heap, const Expr& holder);
+  Expr between(const Expr& is_sure, const Expr& is_possible);
 
   Logic& logic_;
   Facts& facts_;

@@ -2,7 +2,7 @@
 #include <heapsum/unfold/any_size.hpp>
 
 #include <algorithm>
-#include <array>
+#include <ranges>
 
 #include <fmt/format.h>
 
@@ -80,26 +80,47 @@ std::vector<TreeProof::Summary> summaries_of(Subject& subject, const Predicates&
   return all;
 }
 
+/// Each use of a narrowed variable is an obligation, so a wrong guess only loses the proof.
+const Dimensions& with_narrowed_keys(Subject& subject, const Dimensions& dimensions) {
+  Plan& plan = subject.task.plan;
+  if (!plan.keys) return dimensions;
+  const auto narrow = [&](syntax::Type& type, const Slot& slot) {
+    for (const syntax::FieldOf& key : plan.keys->fields)
+      if (type.kind == syntax::Type::Kind::object &&
+          syntax::is_subclass(subject.program, plan.keys->of, type.of) &&
+          dimensions.of(slot) ==
+              dimensions.of(slot_of_field(subject.plain_name(subject.logic.field(key)))))
+        type.of = plan.keys->of;
+  };
+  for (Recursion& r : plan.recursions | std::views::drop(subject.passes)) {
+    for (Variable& v : r.parameters) narrow(v.type, slot_of(r.method, v.slot));
+    if (!r.loop) narrow(r.results[0], slot_of_result(r.method));
+  }
+  return dimensions;
+}
+
 class Prover {
  public:
   explicit Prover(Subject& subject)
       : subject_(subject),
         dimensions_(subject),
-        invariant_(measured(subject, dimensions_)),
+        invariant_(measured(subject, with_narrowed_keys(subject, dimensions_))),
         bounded_(with_bound(invariant_.measures)) {}
 
   TreeProof proof() {
-    constexpr auto kStages = std::to_array<Language>({{2, false}, {2, true}, {3, true}});
+    std::vector<Language> stages{{2, false}, {2, true}, {3, true}};
+    // A test that spares some nodes, such as the root, costs each lemma about it one more atom.
+    if (!bounded_.other_tests.empty()) stages.insert(stages.begin() + 1, {3, false});
     const Attempt exact(bounded_, {}, Overflow::excluded);
     std::optional<Attempt> wrapping;
-    for (const Language language : kStages) {
+    for (const Language& language : stages) {
       auto found = proof_by(exact, language);
       if (!found && found.error().what == kOverflow)
         found = proof_by(
             wrapping ? *wrapping : wrapping.emplace(bounded_, exact.outline, Overflow::wraps),
             language);
       if (found) return std::move(found).value();
-      if (language.width == kStages.back().width)
+      if (&language == &stages.back())
         throw Unproved{Unproved::Kind::open, found.error().what, found.error().where};
     }
     HS_CHECK(false);
@@ -134,19 +155,54 @@ class Prover {
 }  // namespace
 }  // namespace trees
 
+namespace {
+
+/// One proof covers the calls without such a null argument, and another those with one.
+TreeProof proof_by_cases(TreeTask task, const Limits& limits, Costs& costs) {
+  const auto proof = [&](bool has_null) {
+    TreeTask one = task;
+    if (!has_null)
+      std::erase_if(one.refusals,
+                    [](const auto& r) { return r.second == Refusal::on_null_argument; });
+    trees::Subject subject(std::move(one), limits, costs);
+    Exprs cases;
+    for (const std::size_t slot : task.null_arguments)
+      cases.push_back(subject.logic.same(subject.arguments[slot], subject.logic.null));
+    subject.facts.add(subject.logic.same(subject.logic.any(cases), subject.logic.truth(has_null)));
+    return trees::Prover(subject).proof();
+  };
+  TreeProof found = proof(false);
+  if (!task.null_arguments.empty()) found.needs_bound |= proof(true).needs_bound;
+  return found;
+}
+
+}  // namespace
+
+bool admits_only_trees(const syntax::Program& program, const Plan& plan, const Names& names) {
+  constexpr std::uint64_t kMostWork = 100'000;
+  Costs costs;
+  const Limits limits{.of_solver = {.effort = solver::kBriefEffort},
+                      .is_out_of_work = [&] { return costs.work > kMostWork; }};
+  try {
+    trees::Subject subject({program, plan, {}, names}, limits, costs);
+    trees::measured(subject, trees::Dimensions(subject));
+    return true;
+  } catch (const Unproved&) {
+  } catch (const Misfit&) {
+  } catch (const z3::exception&) {
+  }
+  return false;
+}
+
 Result<TreeProof, Unproved> prove_for_any_size(TreeTask task, const Limits& limits, Costs& costs) {
   const Names names = task.names;
   try {
-    trees::Subject subject(std::move(task), limits, costs);
-    return trees::Prover(subject).proof();
+    return proof_by_cases(std::move(task), limits, costs);
   } catch (Unproved& why) {
     return Failure{std::move(why)};
   } catch (const Misfit& misfit) {
     return Failure{
-        Unproved{Unproved::Kind::misfit,
-                 fmt::format("{} {}", misfit.pass ? names.method(*misfit.pass) : "the method",
-                             misfit.reason),
-                 misfit.where}};
+        Unproved{Unproved::Kind::misfit, sentence_of(misfit, names.method), misfit.where}};
   } catch (const z3::exception&) {
     return Failure{Unproved{Unproved::Kind::limit, "it reached its limit"}};
   }

@@ -28,6 +28,7 @@ void refuse_other_code(const Subject& s, ExprId e, ExprId call) {
   if (e == call || std::ranges::count(program.assumptions, e) > 0 || is_kept(program, e) ||
       s.task.plan.roles.initializations.contains(e))
     return;
+  e = without_identity(program, s.task.plan.roles, e);
   const Node& node = program[e].node;
   const auto* invoke = std::get_if<Invoke>(&node);
   const auto* write = std::get_if<WriteField>(&node);
@@ -45,42 +46,69 @@ void refuse_other_code(const Subject& s, ExprId e, ExprId call) {
   for (const ExprId part : children(node)) refuse_other_code(s, part, call);
 }
 
+bool is_this(const syntax::Program& program, ExprId object) {
+  const auto* variable = std::get_if<syntax::Variable>(&program[object].node);
+  return variable != nullptr && variable->name == "this";
+}
+
+/// A constructor of the JDK may test its argument, or call the program back for the text of a cause.
+bool cannot_fail(const Subject& s, MethodId m, syntax::ClassId made, unsigned depth = 0) {
+  using namespace syntax;
+  constexpr unsigned kMostDepth = 16;
+  const Program& program = s.program;
+  const Roles& roles = s.task.plan.roles;
+  if (!roles.foreign.contains(m) || depth == kMostDepth) return false;
+  return std::ranges::all_of(parts_of(program, roles, program[m].body), [&](ExprId e) {
+    const Node& node = program[e].node;
+    if (const auto* read = std::get_if<ReadField>(&node))
+      return read->of_class || is_this(program, read->object);
+    if (const auto* write = std::get_if<WriteField>(&node)) return write->variable == "this";
+    if (const auto* call = std::get_if<Invoke>(&node))
+      return call->of_class
+                 ? roles.printers.contains(call->target)
+                 : is_this(program, call->object) &&
+                       cannot_fail(s, implementation(program, made, call->target), made, depth + 1);
+    if (const auto* jump = std::get_if<Goto>(&node)) return !jump->back;
+    if (roles.starts.contains(e)) return roles.initializations.contains(e);
+    return is_one_of<syntax::Variable, Null, Boolean, Integer, Text, Begin, Let, Assign, If, Equal,
+                     Not, And, Or, Blocks>(node);
+  });
+}
+
 /// The evaluator skips the operand of a throw. So it may only build an exception and its message, from variables and from fields
 /// of the receiver.
-/// `made` is the variable that holds the new object.
-bool only_builds(const Subject& s, ExprId e, std::string_view made) {
+/// `made` is the variable that holds the new object, which has the class `of`.
+bool only_builds(const Subject& s, ExprId e, std::string_view made, syntax::ClassId of = {}) {
   using namespace syntax;
   const Program& program = s.program;
   const Roles& roles = s.task.plan.roles;
   const Node& node = program[e].node;
-  const auto is_this = [&](ExprId object) {
-    const auto* variable = std::get_if<syntax::Variable>(&program[object].node);
-    return variable != nullptr && variable->name == "this";
-  };
   bool is_plain =
       is_one_of<syntax::Variable, Null, Boolean, Integer, Text, New, Begin, Let, Convert>(node);
-  if (const auto* read = std::get_if<ReadField>(&node)) is_plain = is_this(read->object);
+  if (const auto* read = std::get_if<ReadField>(&node)) is_plain = is_this(program, read->object);
   if (const auto* write = std::get_if<WriteField>(&node)) is_plain = write->variable == made;
   if (const auto* let = std::get_if<Let>(&node))
-    return is_one_of<New>(program[let->value].node) && only_builds(s, let->body, let->variable);
+    return is_one_of<New>(program[let->value].node) && only_builds(s, let->body, let->variable, of);
   if (const auto* call = std::get_if<Invoke>(&node)) {
     const Method& m = program[call->target];
     const bool is_on_new = call->of_class ||
                            is_one_of<New, Let, Invoke>(program[call->object].node) ||
-                           (made == "this" && is_this(call->object));
+                           (made == "this" && is_this(program, call->object));
+    const ClassId built =
+        !call->of_class && is_this(program, call->object) ? of : program[call->object].type.of;
     const std::set<MethodId> callees = s.code_of({m.body}).methods;
-    // A constructor of a library may call the program back, as for the text of a cause.
-    const auto is_library = [&](MethodId callee) { return program[callee].is_library; };
     const bool builds_exception =
         m.role == Method::Role::constructor && program.throwable &&
         is_subclass(program, m.owner, *program.throwable) &&
-        (m.is_library ? std::ranges::all_of(callees, is_library)
-                      : !callees.contains(call->target) && only_builds(s, m.body, "this"));
+        (s.task.plan.roles.foreign.contains(call->target)
+             ? cannot_fail(s, call->target, built)
+             : !callees.contains(call->target) && only_builds(s, m.body, "this", built));
     is_plain = is_on_new && (builds_exception || roles.printers.contains(call->target) ||
                              roles.boxers.contains(call->target));
   }
-  return is_plain && std::ranges::all_of(children(node),
-                                         [&](ExprId part) { return only_builds(s, part, made); });
+  return is_plain && std::ranges::all_of(children(node), [&](ExprId part) {
+           return only_builds(s, part, made, of);
+         });
 }
 
 bool only_builds_exception(const Subject& s, ExprId at) {
@@ -107,8 +135,14 @@ Subject::Subject(TreeTask of, const Limits& limits, Costs& costs)
       logic(program, task.plan),
       facts(logic, limits, costs),
       keeps(syntax::keeps_invariants(program)) {
-  std::erase_if(task.refusals,
-                [&](const auto& refusal) { return !only_builds_exception(*this, refusal.first); });
+  z3::set_param("model.compact",
+                false);  // that takes longer than most queries, and no solver has it as its own
+  facts.add(logic.name_classes_of_any_object());
+  std::erase_if(task.refusals, [&](const auto& refusal) {
+    return refusal.second != Refusal::on_null_argument &&
+           !only_builds_exception(*this, refusal.first);
+  });
+  drop_facts_with_marks();
   find_method();
   find_tree();
   find_own_fields();
@@ -117,6 +151,28 @@ Subject::Subject(TreeTask of, const Limits& limits, Costs& costs)
     if (std::ranges::none_of(all,
                              [&](const Recursion& known) { return is_same_recursion(known, r); }))
       all.push_back(std::move(r));
+}
+
+/// No cell keeps track of a ghost field. Without a fact, the proof only covers more inputs.
+void Subject::drop_facts_with_marks() {
+  syntax::Roles& roles = task.plan.roles;
+  const std::set<std::string> written = code_of({program[program.entry].body}).writes;
+  std::set<MethodId> dropped;
+  for (const MethodId m : roles.facts) {
+    const Code reader = code_of({program[m].body});
+    const auto is_written_mark = [&](ExprId e) {
+      const auto* read = std::get_if<syntax::ReadField>(&program[e].node);
+      if (read == nullptr || !written.contains(read->field)) return false;
+      const auto [owner, slot] = syntax::field_of(program, *read);
+      return syntax::field(program, owner, slot).is_ghost;
+    };
+    if (!reader.writes.empty() || std::ranges::any_of(reader.parts, is_written_mark))
+      dropped.insert(m);
+  }
+  std::erase_if(dropped, [&](MethodId m) {
+    return program[m].result.resolved != program[m].parameters[0].type.resolved;
+  });
+  roles.identities.merge(dropped);
 }
 
 void Subject::find_method() {
@@ -156,6 +212,10 @@ void Subject::find_tree() {
     root = f;
   }
   if (root == nullptr) refuse("the invariant follows no link");
+  if (logic.has_end() &&
+      !proves(logic.negated(logic.same(logic.end, logic.null)), entry.ends_normally(logic)))
+    refuse("the sentinel may be null");
+  if (logic.has_end()) facts.add(logic.negated(logic.same(logic.end, logic.null)));
 }
 
 void Subject::find_own_fields() {
@@ -170,11 +230,12 @@ void Subject::find_own_fields() {
           (of == program.statics && task.plan.roles.initialized.contains(syntax::FieldSlot(i))))
         continue;
       const Field& f = logic.field(of, syntax::FieldSlot(i));
-      if (&f == root ||
+      if (&f == root || &f == logic.field_of(logic.end) ||
           !(code.reads.contains(plain_name(f)) || of_invariant.reads.contains(plain_name(f))))
         continue;
       own.push_back({&f, logic.fresh(f.type)});
-      facts.add(logic.is_input(own.back().at_entry, f.type));
+      // The tests of the invariant are derived under this fact, and later applied to what the method has stored.
+      facts.add(is_typed(own.back().at_entry, f.type));
     }
 }
 
@@ -241,6 +302,7 @@ Expr Subject::is_box(const Expr& value) {
 Expr Subject::is_typed(const Expr& value, syntax::Type type) {
   if (type.is_number()) return logic.is_input(value, type);
   if (type.kind != syntax::Type::Kind::object || is_node(type)) return logic.yes;
+  if (logic.size_of_enum(type) || is_key(type)) return logic.is_input(value, type);
   return logic.either(logic.is_input(value, type),
                       logic.both(is_box(value), logic.has_type(value, type)));
 }

@@ -24,6 +24,10 @@ class Subject {
   Subject(TreeTask of, const Limits& limits, Costs& costs);
 
   [[nodiscard]] bool is_node(syntax::Type type) const;
+  /// True for the class to which an implied invariant narrows the keys.
+  [[nodiscard]] bool is_key(syntax::Type type) const {
+    return task.plan.keys && type == syntax::Type{syntax::Type::Kind::object, task.plan.keys->of};
+  }
   [[nodiscard]] bool is_of_node(const Field& f) const;
   /// The receiver or the statics may have the field.
   [[nodiscard]] bool is_of_holder(const Field& f) const;
@@ -74,6 +78,7 @@ class Subject {
   std::vector<Own> own{};
 
  private:
+  void drop_facts_with_marks();
   void find_method();
   void find_tree();
   void find_own_fields();

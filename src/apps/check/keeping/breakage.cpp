@@ -9,6 +9,7 @@
 
 #include <heapsum/explore/concrete.hpp>
 #include <heapsum/semantics/invariants.hpp>
+#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/syntax/reach.hpp>
 
@@ -59,6 +60,12 @@ class BreakageWatch {
         found_.result = error->kind == OutcomeKind::invariant
                             ? "fails"
                             : fmt::format("ends in a {}", word(error->kind));
+    }
+    if (const syntax::MethodId m = syntax::invariant_call(program_, assertion_).target;
+        syntax::implied_by(program_[m])) {
+      found_.test = places_[program_[m].body];
+      found_.test.text = syntax::meaning_of(program_, m);
+      found_.result = "is broken";
     }
     if (endless_at_) found_.how = Breakage::How::never_ends;
     const Location node = after_.index.contains(test.node) ? test.node : subject_;

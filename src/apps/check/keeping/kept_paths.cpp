@@ -37,7 +37,8 @@ void KeptPaths::see(const Config& ended) {
   const semantics::Outcome& outcome = ended.outcome();
   if (outcome.bound == Bound::assumed_iterations) keep_first_and_last(cut_in_fallback_, ended);
   if (!syntax::keeps_invariants(program_)) return;
-  if (outcome.kind == OutcomeKind::exception && throws_[outcome.where].size() <= kMostThrows)
+  if ((outcome.kind == OutcomeKind::exception || outcome.kind == OutcomeKind::null_dereference) &&
+      throws_[outcome.where].size() <= kMostThrows)
     throws_[outcome.where].push_back(ended);
   if (outcome.kind != OutcomeKind::cut) return;
   const auto run = semantics::invariant_run(program_, ended.kont);

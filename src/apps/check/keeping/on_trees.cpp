@@ -9,6 +9,7 @@
 #include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/syntax/reach.hpp>
+#include <heapsum/task/folding.hpp>
 #include <heapsum/unfold/any_size.hpp>
 
 #include "obligations.hpp"
@@ -20,18 +21,25 @@ namespace {
 /// Whoever asks for --keeps wants this proof. Without it, the proof is only one more way beyond the bounds.
 constexpr task::Work kWorkOnTrees = 10'000'000, kWorkOnTreesUnasked = 1'000'000;
 
-/// Returns the throws that have counterexamples, or nothing if some other failure has one.
-std::optional<unfold::Refusals> known_throws(const syntax::Program& program,
-                                             const verdict::Table& searched) {
-  unfold::Refusals all;
+/// Returns the task with the refusals that have counterexamples, or nothing if some other failure has one.
+std::optional<unfold::TreeTask> with_known_failures(const syntax::Program& program,
+                                                    const verdict::Table& searched) {
+  using enum unfold::Refusal;
+  unfold::TreeTask task{program, {}};
   for (const verdict::Confirmed& failure : searched.confirmed()) {
     if (!failure.expression) return std::nullopt;
     const syntax::ExprId at(failure.expression->at);
-    if (!std::holds_alternative<syntax::Throw>(program[at].node)) return std::nullopt;
-    unfold::Refusal& refusal = all.try_emplace(at, unfold::Refusal::on_any_input).first->second;
-    if (failure.defect.kept.refusal == kOnlyWhenEmpty) refusal = unfold::Refusal::on_empty_input;
+    const report::Defect& d = failure.defect;
+    const bool is_of_null = d.kept.refusal == kNullArgument;
+    if (!is_of_null && !std::holds_alternative<syntax::Throw>(program[at].node))
+      return std::nullopt;
+    unfold::Refusal& refusal =
+        task.refusals.try_emplace(at, is_of_null ? on_null_argument : on_any_input).first->second;
+    if (d.kept.refusal == kOnlyWhenEmpty) refusal = on_empty_input;
+    for (const std::size_t i : is_of_null ? d.cause->null_arguments : std::vector<std::size_t>{})
+      task.null_arguments.insert(i + 1);
   }
-  return all;
+  return task;
 }
 
 bool walks_links(const syntax::Program& program) {
@@ -51,18 +59,8 @@ bool walks_links(const syntax::Program& program) {
 }
 
 Result<unfold::TreeProof, unfold::Unproved> attempted(const task::Task& task,
-                                                      const report::FrontEnd& source,
-                                                      unfold::Refusals refusals) {
+                                                      unfold::TreeTask subject) {
   const syntax::Program& program = task.program();
-  auto plan = task.unfolded ? task.unfolded->plan : unfold::plan_of(program, source.roles());
-  if (!plan) {
-    const unfold::Misfit& misfit = plan.error();
-    return Failure{unfold::Unproved{
-        unfold::Unproved::Kind::misfit,
-        fmt::format("{} {}", misfit.pass ? source.method_name(*misfit.pass) : "the method",
-                    misfit.reason),
-        misfit.where}};
-  }
   const task::Work most =
       std::min(task.settings.budget.max_work.value_or(~task::Work{0}),
                syntax::keeps_invariants(program) ? kWorkOnTrees : kWorkOnTreesUnasked);
@@ -71,12 +69,7 @@ Result<unfold::TreeProof, unfold::Unproved> attempted(const task::Task& task,
   unfold::Limits limits{.of_solver = {kEffortOfQuery, task.settings.budget.until(task.deadline)},
                         .is_out_of_work = [&] { return costs.work > most; }};
   limits.of_solver.budget.account = nullptr;
-  const unfold::Names names{
-      [&](syntax::MethodId m) { return source.method_name(m); },
-      [&](syntax::ClassId of, syntax::FieldSlot f) { return source.field_name(of, f); },
-      [&](const std::string& name) { return source.variable_name(name); }};
-  return unfold::prove_for_any_size({program, std::move(plan).value(), std::move(refusals), names},
-                                    limits, costs);
+  return unfold::prove_for_any_size(std::move(subject), limits, costs);
 }
 
 report::Induction described(const unfold::TreeProof& proof, const syntax::Program& program,
@@ -97,7 +90,38 @@ report::Induction described(const unfold::TreeProof& proof, const syntax::Progra
   return shown;
 }
 
+void add_passes(const unfold::Plan& plan, const report::FrontEnd& source,
+                report::Induction& shown) {
+  for (const syntax::MethodId m : plan.other_passes)
+    shown.other_passes.push_back(source.method_name(m));
+  for (const unfold::Recursion& pass : plan.recursions)
+    if (const std::string name = source.method_name(pass.method);
+        !plan.other_passes.empty() && std::ranges::count(shown.passes, name) == 0)
+      shown.passes.push_back(name);
+}
+
 }  // namespace
+
+void add_first_refusals(const task::Task& task, const Java& java, Beyond beyond,
+                        task::Reporter& reporter, CheckedMethod& checked) {
+  constexpr Work kWork = 100'000;
+  if (!task.unfolded || !syntax::keeps_invariants(task.program()) || !checked.has_unexplored ||
+      checked.is_late || !beyond.rounds || beyond.shown || task.bounds.k <= 1)
+    return;
+  task::Task small = task;
+  small.bounds.k = 1;
+  small.bounds.unwind = std::min(small.bounds.unwind, 1U);
+  small.settings.budget.bookmark = nullptr;
+  small.settings.budget.work_share = kWork;
+  beyond.takes_turns = false;
+  const CheckedMethod found = check_method(small, java, beyond, reporter);
+  checked.is_late |= found.is_late;
+  for (const verdict::Confirmed& failure : found.table.confirmed())
+    if (!found.has_unexplored && !failure.defect.kept.refusal.empty() &&
+        std::ranges::count(checked.table.confirmed(), failure.expression,
+                           &verdict::Confirmed::expression) == 0)
+      checked.table.add(failure);
+}
 
 std::optional<verdict::Proved> proof_on_trees(const task::Task& task,
                                               const verdict::Table& searched) {
@@ -106,10 +130,23 @@ std::optional<verdict::Proved> proof_on_trees(const task::Task& task,
   // Any proof holds of an invariant that no input satisfies. With --keeps, the search has a gap for that.
   if (task.input || !walks_links(program) || (!keeps && searched.search()->row.complete == 0))
     return std::nullopt;
-  const std::optional<unfold::Refusals> refusals = known_throws(program, searched);
-  if (!refusals) return std::nullopt;
+  std::optional<unfold::TreeTask> subject = with_known_failures(program, searched);
+  if (!subject) return std::nullopt;
   const auto source = task.target.front_end();
-  const auto proof = attempted(task, *source, *refusals);
+  const auto plan = task.unfolded ? *task.unfolded->plan : task::plan_of(task.target);
+  if (!plan)
+    return verdict::Proved{.by = verdict::Proved::By::trees,
+                           .induction = {.open_on_trees = plan.error()}};
+  // Only a search that unfolds is followed by one for the passes that are left out.
+  if (!task.unfolded && !plan.value().other_passes.empty())
+    return verdict::Proved{
+        .by = verdict::Proved::By::trees,
+        .induction = {.open_on_trees =
+                          fmt::format("{} cannot be folded, which only --invariant unfold allows",
+                                      source->method_name(plan.value().other_passes[0]))}};
+  subject->plan = plan.value();
+  subject->names = task::names_of(*source);
+  const auto proof = attempted(task, *subject);
   verdict::Proved evidence{.by = verdict::Proved::By::trees, .has_given_up = !proof};
   if (!proof) {
     const auto& [kind, reason, where] = proof.error();
@@ -122,8 +159,12 @@ std::optional<verdict::Proved> proof_on_trees(const task::Task& task,
     return evidence;
   }
   evidence.induction = described(proof.value(), program, *source);
-  for (const auto& [at, refusal] : *refusals)
-    evidence.open.insert(obligation_at({semantics::OutcomeKind::exception, at}));
+  add_passes(subject->plan, *source, evidence.induction);
+  for (const auto& [at, refusal] : subject->refusals)
+    evidence.open.insert(obligation_at({refusal == unfold::Refusal::on_null_argument
+                                            ? semantics::OutcomeKind::null_dereference
+                                            : semantics::OutcomeKind::exception,
+                                        at}));
   // Only --keeps and unfolding take an input for invalid on which the invariant ends in an error.
   if (!keeps && !task.unfolded && !task.bounds.counts_levels)
     for (const auto& [kind, at] : proof.value().errors_of_invariant)

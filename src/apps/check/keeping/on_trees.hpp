@@ -7,7 +7,14 @@
 #include <heapsum/task/task.hpp>
 #include <heapsum/verdict/table.hpp>
 
+#include "method.hpp"
+
 namespace heapsum::check {
+
+/// The proof leaves only those throws open that have a counterexample, and a search that was stopped may not have come to them. So
+/// this adds the refusals of the smallest inputs.
+void add_first_refusals(const task::Task& task, const Java& java, Beyond beyond,
+                        task::Reporter& reporter, CheckedMethod& checked);
 
 /// Returns nothing if the method assumes no recursive invariant, or if the search has found a failure that is no throw.
 std::optional<verdict::Proved> proof_on_trees(const task::Task& task,

@@ -7,6 +7,7 @@
 #include <set>
 
 #include <heapsum/explore/concrete.hpp>
+#include <heapsum/lower/origin.hpp>
 #include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/children.hpp>
 #include <heapsum/syntax/keeping.hpp>
@@ -55,6 +56,34 @@ class MethodTests {
     for (std::size_t i = 0; i < call->arguments.size(); ++i)
       if (reads_argument(call->arguments[i])) all.emplace(i + 1);
     return all;
+  }
+
+  /// Returns the variable of which the expression is a plain copy, if the method assigns that nowhere.
+  [[nodiscard]] std::optional<LocalSlot> copied_by(ExprId e) const {
+    const syntax::Node& node = program_[e].node;
+    if (const auto* cast = std::get_if<syntax::Cast>(&node)) return copied_by(cast->object);
+    if (const auto* call = std::get_if<syntax::Invoke>(&node))
+      return call->of_class && call->arguments.size() == 1 &&
+                     lower::is_in_model(program_, program_[call->target].body)
+                 ? copied_by(call->arguments[0])
+                 : std::nullopt;
+    const auto* variable = std::get_if<syntax::Variable>(&node);
+    if (variable == nullptr) return std::nullopt;
+    if (const auto value =
+            program_.temporaries.contains(variable->name) ? value_of_temporary(e) : std::nullopt)
+      return copied_by(*value);
+    std::vector<ExprId> values;
+    for (const ExprId other : code_)
+      if (const auto* assign = std::get_if<syntax::Assign>(&program_[other].node);
+          assign != nullptr && assign->slot == variable->slot && assign->value < e)
+        values.push_back(assign->value);
+    const auto assigns = [&](ExprId other) {
+      const auto* assign = std::get_if<syntax::Assign>(&program_[other].node);
+      return assign != nullptr && assign->slot == variable->slot;
+    };
+    if (std::ranges::count_if(code_, assigns) != std::ssize(values) || values.size() > 1)
+      return std::nullopt;
+    return values.empty() ? variable->slot : copied_by(values[0]);
   }
 
   /// Returns the conditions of the statement that leads to the expression.
@@ -132,12 +161,20 @@ class MethodTests {
       if (edge.test && std::ranges::count(tests, *edge.test) == 0) tests.push_back(*edge.test);
       if (std::ranges::count(blocks, edge.from) == 0) blocks.push_back(edge.from);
     };
+    // Both sides of an earlier operand lead to a later one, or to where a later one leads.
+    const auto is_within = [&](std::size_t block) {
+      return std::ranges::any_of(edges, [&](const Edge& e) {
+        return (e.from == block || e.to == block) && e.test &&
+               std::ranges::count(tests, *e.test) > 0;
+      });
+    };
     const auto is_of_same_statement = [&](ExprId test) {
       return std::ranges::any_of(tests,
-                                 [&](ExprId known) { return line_of(known) == line_of(test); });
+                                 [&](ExprId known) { return line_of(known) == line_of(test); }) &&
+             std::ranges::all_of(edges,
+                                 [&](const Edge& e) { return e.test != test || is_within(e.to); });
     };
-    for (std::size_t next = 0; next < blocks.size();) {
-      const std::size_t block = blocks[next++];
+    const auto add_tests_before = [&](std::size_t block) {
       const bool is_first = tests.empty();
       for (const Edge& edge : edges) {
         if (edge.to != block) continue;
@@ -147,7 +184,9 @@ class MethodTests {
               inner.from <= edge.from && std::ranges::count(tests, *inner.test) == 0)
             tests.push_back(*inner.test);
       }
-    }
+    };
+    for (std::size_t known = 0; std::exchange(known, blocks.size()) != blocks.size();)
+      for (std::size_t next = 0; next < blocks.size();) add_tests_before(blocks[next++]);
     return tests;
   }
 
@@ -276,6 +315,29 @@ Refusal refusal_in(const Program& program, const InputHeap& input, std::uint64_t
     return !reason_of(program, stack_at_throw(program, other, most_steps), all).empty();
   };
   return inputs && std::ranges::all_of(*inputs, is_refused) ? Refusal{reason, true} : Refusal{};
+}
+
+bool dereferences_null_element(const Program& program, const InputHeap& input,
+                               std::uint64_t most_steps) {
+  const Stack stack = stack_at_throw(program, input, most_steps);
+  std::optional<LocalSlot> slot;
+  for (const explore::Active& active : stack) {
+    const syntax::Node& node = program[active.at].node;
+    const auto* call = std::get_if<syntax::Invoke>(&node);
+    const std::vector<ExprId> operands = syntax::children(node);
+    const std::size_t place =
+        slot ? slot->index() - (call != nullptr && call->of_class ? 1 : 0) : 0;
+    if ((call == nullptr && !std::holds_alternative<syntax::ReadField>(node)) ||
+        place >= operands.size())
+      return false;
+    slot = MethodTests(program, active.in, {}).copied_by(operands[place]);
+    if (!slot) return false;
+  }
+  const std::vector<syntax::Parameter>& parameters = program[program.entry].parameters;
+  if (!slot || slot->index() == 0 || slot->index() > parameters.size()) return false;
+  const std::string& type = parameters[slot->index() - 1].type.name;
+  return (type == "Object" || type == "Comparable") &&
+         std::holds_alternative<semantics::NullValue>(input.arguments[slot->index() - 1]);
 }
 
 std::size_t nodes_in(const Program& program, const InputHeap& input) {

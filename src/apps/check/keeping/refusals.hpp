@@ -13,6 +13,8 @@
 namespace heapsum::check {
 
 inline constexpr const char* kOnlyWhenEmpty = "it occurs only on an empty structure";
+inline constexpr const char* kNullArgument =
+    "it dereferences an element that the caller has given as null";
 
 /// Returns the inputs of all paths that end at the throw; nothing if one of them is not known.
 using AllInputs = std::function<std::optional<std::vector<semantics::InputHeap>>()>;
@@ -26,6 +28,10 @@ struct Refusal {
 /// Requires: `input` makes the entry throw.
 Refusal refusal_in(const syntax::Program& program, const semantics::InputHeap& input,
                    std::uint64_t most_steps, const AllInputs& all);
+
+/// The run on the input ends where it dereferences an argument of the type Object or Comparable, which is null.
+bool dereferences_null_element(const syntax::Program& program, const semantics::InputHeap& input,
+                               std::uint64_t most_steps);
 
 /// Counts the objects of linked classes.
 std::size_t nodes_in(const syntax::Program& program, const semantics::InputHeap& input);

@@ -49,6 +49,7 @@ class StructurePrinter::Walk {
   [[nodiscard]] std::string text_of(const Value& value) const {
     const Location l = object_in(value);
     if (l.is_null()) return report::describe(places_, terms_, c_, value);
+    if (std::string name = name_of_constant(l); !name.empty()) return name;
     std::vector<std::string> parts;
     for (const auto& [name, part] : fields_of(l)) parts.push_back(text_of(part));
     if (syntax::is_array(places_.program(), c_.heap[l].of))
@@ -81,10 +82,41 @@ class StructurePrinter::Walk {
     return all;
   }
 
-  /// The object is a box, a string or an array of numbers, and stands in the line of its holder.
+  /// Returns "Tree.NIL" for the sentinel and "Colour.RED" for a constant of an enum, and for an input that stands for either.
+  [[nodiscard]] std::string name_of_constant(Location l) const {
+    const syntax::Program& program = places_.program();
+    const report::JavaView* java = places_.java();
+    const semantics::Object& object = c_.heap[l];
+    if (java == nullptr || !program.statics || syntax::is_array(program, object.of)) return {};
+    std::set<std::string> marks;
+    std::optional<std::size_t> ordinal;
+    for (syntax::FieldSlot f; f.index() < object.fields.size(); ++f.value) {
+      if (!syntax::has_slot(program, object.of, f)) continue;
+      if (syntax::field_name(program, object.of, f) == "ordinal" && program[object.of].extends &&
+          java->internal_name(program[object.of].extends->resolved) == "java/lang/Enum")
+        ordinal = f.index();
+      const java::JavaField& mark = java->field(object.of, f);
+      if (mark.role != java::JavaField::Role::stands_for) continue;
+      if (std::get<guard::Formula>(object.fields[f.index()]).is_true()) return mark.text;
+      marks.insert(mark.text);
+    }
+    const auto& statics = c_.heap[Location::input(program.has_this() ? 1 : 0)].fields;
+    for (syntax::FieldSlot f; f.index() < statics.size(); ++f.value) {
+      const Location held = object_in(statics[f.index()]);
+      if (held.is_null() || held.is_input() || c_.heap[held].of != object.of) continue;
+      const std::string name = places_.source().field_name(*program.statics, f);
+      if (ordinal ? text_of(c_.heap[held].fields[*ordinal]) == text_of(object.fields[*ordinal])
+                  : held == l && marks.contains(name))
+        return name;
+    }
+    return {};
+  }
+
+  /// The object is a constant, a box, a string or an array of numbers, and stands in the line of its holder.
   [[nodiscard]] bool is_plain(Location l) const {
     const syntax::Program& program = places_.program();
     const syntax::ClassId of = c_.heap[l].of;
+    if (!name_of_constant(l).empty()) return true;
     if (syntax::is_array(program, of)) return !syntax::element_type(program, of).is_reference();
     const report::JavaView* java = places_.java();
     if (java == nullptr || java->is_users(java->internal_name(of))) return of == program.string;

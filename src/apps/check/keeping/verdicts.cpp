@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "refusals.hpp"
+
 namespace heapsum::check {
 
 using report::Label;
@@ -21,7 +23,7 @@ void weigh_kept_defects(const Settings& settings, verdict::Table& method) {
 void excuse_refusals(const std::vector<report::Defect*>& defects) {
   for (report::Defect* d : defects) {
     if (!d->kept.refusal.empty()) {
-      d->label = Label::rejected_argument;
+      d->label = d->kept.refusal == kNullArgument ? Label::null_argument : Label::rejected_argument;
       d->label_reason = d->kept.refusal;
     }
     d->is_warning = d->is_known || !d->kept.refusal.empty();

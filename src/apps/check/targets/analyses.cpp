@@ -8,6 +8,7 @@
 
 #include "bounds/any_length.hpp"
 #include "keeping/on_trees.hpp"
+#include "keeping/refusals.hpp"
 #include "passes.hpp"
 
 namespace heapsum::check {
@@ -38,8 +39,7 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
   using enum report::Gap::Kind;
   verdict::Table& table = searched.table;
   const verdict::Open open = table.open();
-  // A program with more code follows, and replaces this one.
-  if (searched.needs_code && !searched.is_late && !searched.is_out_of_work) return;
+  if (searched.is_replaced()) return;
   if (!beyond.rounds || !open.has_gap_of_search() || open.gaps.contains(unexplored) ||
       !table.unconfirmed().empty())
     return;
@@ -62,7 +62,13 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
   // Induction does not depend on the bounds, so it is tried once.
   if (!searched.shown) searched.shown = beyond_bounds(task, *beyond.rounds, effort);
   table.add(evidence_of(*searched.shown, induction, searched.overflows));
-  if (table.open().is_proved || open.gaps.contains(missing_input) || !pass::kTrees.runs()) return;
+  // Only the proof on trees tells the calls with a null argument from the others.
+  const bool excuses_null = std::ranges::any_of(table.confirmed(), [](const verdict::Confirmed& c) {
+    return c.defect.kept.refusal == kNullArgument;
+  });
+  if ((table.open().is_proved && !excuses_null) || open.gaps.contains(missing_input) ||
+      !pass::kTrees.runs())
+    return;
   std::optional<verdict::Proved>& on_trees = searched.shown->on_trees;
   if (!on_trees && effort == Effort::full) on_trees = proof_on_trees(task, table);
   if (on_trees) table.add(*on_trees);
@@ -91,7 +97,9 @@ CheckedMethod Analyses::first_attempt(std::size_t at, const task::Rung& rung, Be
   task::Rung brief = is_java ? with_half_the_time(rung) : rung;
   brief.how.budget.work_share = std::min(kWorkOfBriefSearch, given);
   if (bookmark != nullptr) brief.how.budget.bookmark = &pause;
-  CheckedMethod m = searches_.searched(at, brief.how, brief.deadline, beyond, induction);
+  // A proof on trees that is cut short would have to begin again.
+  CheckedMethod m =
+      searches_.searched(at, brief.how, brief.deadline, beyond, induction, rung.deadline);
   const bool was_late = m.is_late || (brief.is_over() && m.table.open().has_gap_of_search());
   const bool is_whole = !was_late && !(is_resumed && m.has_unexplored) &&
                         (given <= kWorkOfBriefSearch || had_enough_work(m));
@@ -104,7 +112,12 @@ CheckedMethod Analyses::first_attempt(std::size_t at, const task::Rung& rung, Be
   const Proofs::Found& proof = proofs_.of(at, is_whole ? rung : with_half_the_time(rung),
                                           is_lost ? Effort::brief : Effort::full);
   add_proof(at, proof, m);
-  if (is_whole || is_done(m.table) || (rung.is_over() && !m.is_out_of_work)) return m;
+  if (is_whole || is_done(m) || (rung.is_over() && !m.is_out_of_work)) return m;
+  // A longer search would not begin, and would hide what this one has seen.
+  if (searches_.has_ended()) {
+    m.is_late = true;
+    return m;
+  }
 
   if (!was_late && !m.needs_code && induction == Effort::full) beyond.shown = m.shown;
   CheckedMethod longer = searches_.searched(at, rung.how, rung.deadline, beyond);
@@ -123,11 +136,15 @@ void Analyses::add_proof(std::size_t at, const Proofs::Found& proof, CheckedMeth
 }
 
 /// A proof speaks of failures, and not of their causes. A longer search may come to a known failure without a null argument, or
-/// through other calls, and that is a new defect or gives a new label.
-bool Analyses::is_done(const verdict::Table& table) const {
+/// through other calls, and that is a new defect or gives a new label. The proof on trees also shows the cause of each refusal.
+bool Analyses::is_done(const CheckedMethod& searched) const {
+  const verdict::Table& table = searched.table;
+  const bool knows_refusals =
+      searched.shown && searched.shown->on_trees && searched.shown->on_trees->induction.is_on_trees;
   const verdict::Open open = table.open();
   const auto is_final = [&](const verdict::Confirmed& failure) {
     const report::Defect& d = failure.defect;
+    if (knows_refusals && !d.kept.refusal.empty() && !settings_.failing) return true;
     return !d.cause || (!settings_.failing && d.cause->null_arguments.empty() &&
                         (open.rests_on_models || !d.thrown_at));
   };

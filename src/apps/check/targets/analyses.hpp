@@ -25,7 +25,7 @@ class Analyses {
  private:
   CheckedMethod first_attempt(std::size_t at, const task::Rung& rung, Beyond beyond);
   void add_proof(std::size_t at, const Proofs::Found& proof, CheckedMethod& searched);
-  [[nodiscard]] bool is_done(const verdict::Table& table) const;
+  [[nodiscard]] bool is_done(const CheckedMethod& searched) const;
 
   Attempts& searches_;
   Supply& targets_;

@@ -9,8 +9,14 @@
 
 #include <heapsum/apps/check/sources.hpp>
 
+#include <heapsum/apps/check/unkept.hpp>
 #include <heapsum/report/describe.hpp>
+#include <heapsum/syntax/keeping.hpp>
 #include <heapsum/task/lowering_account.hpp>
+
+#include "keeping/on_trees.hpp"
+#include "keeping/other_passes.hpp"
+#include "keeping/whole_inputs.hpp"
 
 #include "../java/origins.hpp"
 #include "analyses.hpp"
@@ -61,7 +67,7 @@ bool Attempts::is_over(Deadline deadline) const {
 }
 
 CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline deadline,
-                                 Beyond beyond, Effort induction) {
+                                 Beyond beyond, Effort induction, Deadline end_of_proofs) {
   const programs::TargetList& list = targets_.list();
   if (is_over(end_)) return not_begun(at);
   beyond.ignored = settings_.ignored;
@@ -78,7 +84,7 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
   const auto served = targets_.of(at).serve(deadline, [&](const auto& target) -> lower::Need {
     is_late = list.project && is_over(deadline);
     if (is_late) return {};
-    CheckedMethod now = once(at, *target, how, deadline, beyond, induction);
+    CheckedMethod now = once(at, *target, how, deadline, beyond, induction, end_of_proofs);
     beyond.shown.reset();  // it names expressions of this program
     how.budget.spend(now.work);
     spent += now.work;
@@ -101,7 +107,8 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
 }
 
 CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, task::Settings how,
-                             Deadline deadline, const Beyond& beyond, Effort induction) {
+                             Deadline deadline, const Beyond& beyond, Effort induction,
+                             Deadline end_of_proofs) {
   std::erase_if(how.limits.scope, [&](const auto& bound) {
     return bound.first != "*" &&
            std::ranges::count(target.program.classes, bound.first, &syntax::Class::name) == 0;
@@ -125,9 +132,21 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
   if (beyond.opinion_on) java.on_confirmed = {};
   CheckedMethod checked;
   try {
+    checked.unsupported = code_for_other_passes(task, java, beyond, reporter_);
+    checked.needs_code = !checked.unsupported.empty();
+    if (checked.needs_code) {
+      checked.table =
+          verdict::unexplored(report::DescribedPlaces(target.program, target.java).entry(),
+                              "its invariant needs more code than the limits allow");
+      return checked;
+    }
     checked = check_method(task, java, beyond, reporter_);
+    confirm_on_whole_inputs(task, java, beyond, reporter_, checked);
     announce(at, target, defects_in(checked.table.confirmed()));
+    add_first_refusals(task, java, beyond, reporter_, checked);
+    if (end_of_proofs && syntax::keeps_invariants(target.program)) task.deadline = end_of_proofs;
     add_proofs_of_searched(task, beyond, induction, reporter_, checked);
+    search_other_passes(task, java, beyond, reporter_, checked);
   } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
     go_on_with({verdict::unexplored(report::DescribedPlaces(target.program, target.java).entry(),
                                     "memory ran out, and nothing is known of the method")},
@@ -166,9 +185,10 @@ std::shared_ptr<jvm::Machine> Attempts::machine_of(const programs::Target& targe
 
 void Attempts::announce(std::size_t at, const programs::Target& target,
                         const std::vector<report::Defect>& found) {
-  interim_.add(at, target, found);
-  if (!settings_.on_defect || found.empty()) return;
   std::vector<report::Defect> shown = found;
+  std::erase_if(shown, [](const report::Defect& d) { return is_unkept_assumption(d); });
+  interim_.add(at, target, shown);
+  if (!settings_.on_defect || shown.empty()) return;
   if (const auto& project = targets_.list().project)
     for (report::Defect& d : shown) {
       relocate(*project, target, d);

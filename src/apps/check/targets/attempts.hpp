@@ -31,10 +31,12 @@ class Attempts {
 
   Attempts(Supply& targets, const Settings& settings, Replays replays, task::Reporter& reporter);
 
+  /// With --keeps, the proofs may go on until `end_of_proofs`.
   CheckedMethod searched(std::size_t at, task::Settings how, task::Deadline deadline, Beyond beyond,
-                         Effort induction = Effort::full);
+                         Effort induction = Effort::full, Deadline end_of_proofs = {});
   /// The deadline has passed, or the check was interrupted or has failed.
   [[nodiscard]] bool is_over(task::Deadline deadline) const;
+  [[nodiscard]] bool has_ended() const { return is_over(end_); }
   /// Passes the new defects of a method to Settings::on_defect and Settings::on_interim.
   void announce(std::size_t at, const programs::Target& target,
                 const std::vector<report::Defect>& found);
@@ -42,7 +44,8 @@ class Attempts {
 
  private:
   CheckedMethod once(std::size_t at, const programs::Target& target, task::Settings how,
-                     task::Deadline deadline, const Beyond& beyond, Effort induction);
+                     task::Deadline deadline, const Beyond& beyond, Effort induction,
+                     Deadline end_of_proofs);
   [[nodiscard]] CheckedMethod not_begun(std::size_t at) const;
   std::shared_ptr<jvm::Machine> machine_of(const programs::Target& target);
 

@@ -75,8 +75,11 @@ void Forest::replace(const Expr& node, const Top& top) {
 
 Expr Forest::allocate() {
   Measure fields = m_.of_null;
+  for (std::size_t k = kSelf + 1; k < m_.keys.size(); ++k)
+    if (m_.keys[k].is_of_root()) fields[k] = logic_.default_of(m_.keys[k].type);
   fields[kSelf] = path_.fresh(logic_.null);
   path_.define(logic_.negated(m_.is_null(fields)));
+  if (logic_.has_end()) path_.define(logic_.negated(logic_.same(fields[kSelf], logic_.null)));
   for (Cell& cell : cells_)
     if (cell.kind == Cell::Kind::loose) cell.apart.insert(cells_.size());
   ++version_;
@@ -133,6 +136,11 @@ Cell& Forest::unfolded(Cell& cell) {
 }
 
 Expr Forest::read(const Field& f, const Expr& node) {
+  // A cell that may be the sentinel has only its measured fields, and neither its links nor its parent.
+  if (logic_.has_end() && (is(node, logic_.end) || ((subject_.link_number(f) ||
+                                                     (m_.parent && m_.find({}, &f) == m_.parent)) &&
+                                                    path_.decide(logic_.same(node, logic_.end)))))
+    return m_.find({}, &f) ? logic_.content(f, logic_.end) : unknown(f.type);
   Cell* cell = cell_at(node);
   const bool is_known = cell != nullptr && cell->kind != Cell::Kind::lost;
   if (const auto link = subject_.link_number(f)) {
@@ -175,6 +183,8 @@ void Forest::write(const Field& f, const Expr& node, const Expr& value) {
   const auto key = link ? std::nullopt : m_.find({}, &f);
   if (!link && !key) return;  // the invariant does not read it, and each read yields some value
   ++version_;
+  if (logic_.has_end()) path_.fail_if(logic_.same(node, logic_.end), "the sentinel may be written");
+  if (f.is_required) path_.fail_if(logic_.same(value, logic_.null), "a key may be null");
   Cell* cell = cell_at(node);
   if (cell != nullptr && cell->kind == Cell::Kind::loose) claim(*cell);
   if (!is_owned(node) || (link && !cell->has_links())) {
@@ -198,9 +208,10 @@ void Forest::forget(Cell& loose, std::size_t key) {
   loose.children.reset();
   loose.measure.reset();
   loose.parent.reset();
-  if (key != kSelf)
-    loose.fields[key] =
-        logic_.choose(m_.is_null(loose.fields), m_.of_null[key], unknown(m_.keys[key].type));
+  if (key == kSelf) return;
+  const Expr value = unknown(m_.keys[key].type);
+  if (m_.keys[key].field->is_required) path_.define(value != logic_.null);
+  loose.fields[key] = logic_.choose(m_.is_null(loose.fields), m_.of_null[key], value);
 }
 
 void Forest::forget(const std::set<std::string>& written) {
@@ -220,10 +231,15 @@ Cell* Forest::take(const Expr& node, Taken& taken) {
   const bool is_loose = cell != nullptr && cell->kind == Cell::Kind::loose;
   if (is_loose && taken.purpose == Taken::For::writing && cell->loop) needs_.cursor(*cell->loop);
   if ((is_owned(node) || (is_loose && taken.purpose == Taken::For::reading)) &&
-      taken.cells.insert(numbers_.at(node)).second)
+      taken.cells.insert(numbers_.at(node)).second) {
+    for (std::size_t k = kSelf + 1; k < m_.keys.size(); ++k)
+      if (m_.keys[k].is_of_root() && m_.keys[k].field->is_required &&
+          is(cell->fields[k], logic_.null))
+        path_.require(m_.is_null(cell->fields), "a new node may have no key");
     return cell;
+  }
   needs_.fields(node);
-  path_.require(logic_.same(node, logic_.null),
+  path_.require(logic_.same(node, logic_.end),
                 "a node may be shared, or may lie anywhere in the tree");
   return nullptr;
 }

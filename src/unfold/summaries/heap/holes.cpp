@@ -17,6 +17,7 @@ Context Context::of(const Exprs& values) {
 }
 
 Holes::Holes(const Measures& m) : m_(m), logic_(m.logic) {
+  if (logic_.has_end()) refuse("a loop changes a tree that has a sentinel");
   find_tests();
   find_interface();
   prove_filling();

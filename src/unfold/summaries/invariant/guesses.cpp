@@ -279,6 +279,7 @@ class Guesser {
   Exprs candidates(const Expr& variable, syntax::Type type) const {
     Exprs all{logic_.default_of(type)};
     if (variable.is_bool()) all.push_back(logic_.yes);
+    if (logic_.has_end() && subject_.is_node(type)) all.push_back(logic_.end);
     if (variable.is_int()) {
       const guard::IntRange range = guard::range_of(semantics::number_type(type.kind));
       all = {logic_.number(range.least), logic_.number(range.greatest)};

@@ -91,7 +91,8 @@ class Induction {
     }
     const PassLevel entry = passes_.level(std::nullopt, Calls::opaque);
     note_errors(entry, logic_.yes);
-    if (!visits(std::nullopt, entry, std::nullopt))
+    // With a sentinel, only the visits show that no link is null.
+    if ((!logic_.plan.is_tree || logic_.has_end()) && !visits(std::nullopt, entry, std::nullopt))
       refuse("no pass of the invariant visits each node");
   }
 
@@ -220,7 +221,7 @@ void assume_valid_level(Measures& m) {
 // UNFOLD trees/separate                                      ours
 //   from   T, of the heap in which each shared node is copied
 //   to     T, of a tree
-//   also   there is one link, or T makes all ranks differ, or T makes siblings differ and lead
+//   also   the plan knows that, or there is one link, or T makes all ranks differ, or T makes siblings differ and lead
 //          back to their parent; the bound on nodes is not used
 void prove_separation(Measures& m) {
   Logic& logic = m.logic;
@@ -256,11 +257,11 @@ void prove_separation(Measures& m) {
       lead_back.push_back(logic.either(m.is_null(child), child[k] == m.own[kSelf]));
     if (m.subject.proves(logic.all(lead_back))) m.parent = k;
   }
-  if (m.below.size() > 1 && !(m.order && m.order->is_strict) &&
+  if (m.below.size() > 1 && !logic.plan.is_tree && !(m.order && m.order->is_strict) &&
       !(m.parent && m.subject.proves(logic.all(children_differ))))
     refuse(
         "the invariant may admit shared subtrees, since it tests neither a strict order nor the "
-        "parents");
+        "parents; if there are none, say so with --assume-tree");
   for (Expr& test : m.tests) test = replaced(logic, test, compared, outcomes);
 }
 
@@ -317,6 +318,8 @@ void seek_keys(Measures& m, const Dimensions& dimensions) {
 Measured measured(Subject& subject, const Dimensions& dimensions) {
   Measured result{Measures(subject)};
   Measures& m = result.measures;
+  if (const auto& keys = subject.task.plan.keys)
+    for (const syntax::FieldOf& key : keys->fields) m.path({}, &subject.logic.field(key));
   Passes passes(m);
   guess_passes(passes);
   result.errors = Induction(passes).run();

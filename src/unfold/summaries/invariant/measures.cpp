@@ -38,7 +38,7 @@ std::size_t Measures::path(const std::vector<std::size_t>& links, const Field* f
   const std::size_t k =
       add({Key::Kind::path, links, field, "",
            field != nullptr ? slot_of_field(subject.plain_name(*field)) : Slot(), type},
-          logic.default_of(type));
+          field != nullptr ? logic.content(*field, logic.end) : logic.end);
   if (!links.empty()) definitions[k] = below[links[0]][inner];
   return k;
 }
@@ -85,18 +85,24 @@ Folded Measures::folded(const Top& top) const {
 }
 
 Expr Measures::is_typed(const Measure& m, Part part) const {
+  // With a sentinel, the invariant has been shown to reject null.
+  const auto is_link = [&](const Expr& e) {
+    return logic.has_end() ? logic.negated(logic.same(e, logic.null)) : logic.yes;
+  };
   Exprs facts, of_empty;
   for (std::size_t k = kSelf + 1; k < keys.size(); ++k) {
     const Key& key = keys[k];
     if (part == Part::root && !key.is_of_root()) continue;
     const Expr is_default = logic.same(m[k], of_null[k]);
     of_empty.push_back(is_default);
+    if (key.kind == Key::Kind::path && key.field == nullptr) facts.push_back(is_link(m[k]));
     if (key.field == nullptr) continue;
+    const Expr is_empty = logic.same(m[*find(key.links, nullptr)], logic.end);
     facts.push_back(subject.is_typed(m[k], key.type));
-    if (!key.links.empty())
-      facts.push_back(
-          logic.implies(logic.same(m[*find(key.links, nullptr)], logic.null), is_default));
+    if (!key.links.empty()) facts.push_back(logic.implies(is_empty, is_default));
+    if (key.field->is_required) facts.push_back(logic.either(is_empty, m[k] != logic.null));
   }
+  facts.push_back(is_link(m[kSelf]));
   // The rank of an object is one of its fields.
   if (const Field* f = order ? logic.field_of(order->rank) : nullptr)
     facts.push_back(logic.is_input(*rank_of(m[order->field]), f->type));

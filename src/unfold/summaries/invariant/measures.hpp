@@ -62,7 +62,8 @@ class Measures {
   enum class Paths : std::uint8_t { known, added };
   std::optional<Expr> lifted(const Expr& formula, Paths paths);
 
-  [[nodiscard]] Expr is_null(const Measure& m) const { return logic.same(m[kSelf], logic.null); }
+  /// Here and in all comments of the proof, *null* is the empty tree. That is the sentinel if there is one.
+  [[nodiscard]] Expr is_null(const Measure& m) const { return logic.same(m[kSelf], logic.end); }
   /// Returns the formula, which is about `own`, for this measure.
   [[nodiscard]] Expr at(const Expr& formula, const Measure& m) const;
   /// Returns a rewriter of formulas on one level.

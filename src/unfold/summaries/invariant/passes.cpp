@@ -26,13 +26,23 @@ class Passes::Evaluation {
     hooks.fail = [this](const Site& site, const Expr& guard) {
       level.errors.emplace_back(site, guard);
     };
+    hooks.is_object = [this](const Expr& e) { return is_key_of_root(e); };
+    if (calls == Calls::exact)
+      doubt_skipped(logic_, hooks, [this] { return logic_.fresh(logic_.yes.get_sort()); });
   }
 
   Hooks hooks;
   PassLevel level;
 
  private:
+  [[nodiscard]] bool is_key_of_root(const Expr& e) const {
+    for (std::size_t k = kSelf + 1; pass_ && k < m_.keys.size(); ++k)
+      if (m_.keys[k].is_of_root() && m_.keys[k].field->is_required && is(e, m_.own[k])) return true;
+    return false;
+  }
+
   Expr read(const Field& f, const Expr& holder) {
+    if (is(holder, logic_.end) && !f.is_ghost) return logic_.content(f, holder);
     if (subject_.is_holder(holder) && &f == subject_.root)
       return pass_ ? passes_.top : m_.own[kSelf];
     if (const auto own = subject_.own_number(f); own && subject_.is_holder(holder))
@@ -67,17 +77,17 @@ class Passes::Evaluation {
                 .writes.contains(subject_.plain_name(f));
   }
 
-  /// By its declared type, the object may be one in which the method writes the field. A new node is kept under no other type.
+  /// By its declared type, the object may be one in which the method writes the field. No field keeps a new node under another type.
   [[nodiscard]] bool may_change(const Field& f, const Expr& object) const {
     std::optional<syntax::Type> type;
     for (std::size_t k = 0; k < m_.keys.size(); ++k)
       if (is(object, m_.own[k]) ||
           std::ranges::any_of(m_.below, [&](const Measure& child) { return is(object, child[k]); }))
         type = m_.keys[k].type;
+    if (type && !subject_.is_node(*type) && only_marks_new_objects(f)) return false;
     for (const Pass& pass : passes_.all)
       for (const Pass::Input& input : pass.inputs)
         if (is(object, input.variable)) type = input.type;
-    if (type && !subject_.is_node(*type) && only_marks_new_objects(f)) return false;
     return !type || std::ranges::any_of(subject_.changing_classes(), [&](syntax::ClassId of) {
       return syntax::is_subclass(subject_.program, of, type->of);
     });
@@ -219,7 +229,7 @@ PassLevel Passes::on_null(RecursionId pass) {
   Evaluation e(*this, pass, Calls::opaque);
   e.hooks.has_roots = false;
   Exprs arguments = all[pass].arguments;
-  arguments[measures.logic.plan.recursions[pass].root] = measures.logic.null;
+  arguments[measures.logic.plan.recursions[pass].root] = measures.logic.end;
   e.level.results = evaluated(measures.logic, e.hooks, pass, arguments);
   return std::move(e.level);
 }
@@ -227,7 +237,9 @@ PassLevel Passes::on_null(RecursionId pass) {
 std::vector<PassLevel::Call> Passes::all_calls(RecursionId pass) {
   Evaluation e(*this, pass, Calls::good);
   e.hooks.has_roots = false;
-  e.hooks.is_object = [&](const Expr& r) { return is(r, measures.own[kSelf]); };
+  e.hooks.is_object = [&, is_key = e.hooks.is_object](const Expr& r) {
+    return is(r, measures.own[kSelf]) || is_key(r);
+  };
   evaluated(measures.logic, e.hooks, pass, all[pass].arguments);
   return std::move(e.level.calls);
 }
@@ -269,7 +281,7 @@ Expr Passes::is_level() const {
   const Measures& m = measures;
   const Logic& logic = m.logic;
   Exprs facts{logic.negated(m.is_null(m.own)), m.is_typed(m.own, Measures::Part::root),
-              top != logic.null};
+              logic.negated(logic.is_end(top))};
   for (const Measure& child : m.below)
     facts.insert(facts.end(), {m.is_typed(child, Measures::Part::all), child[kSelf] != m.own[kSelf],
                                child[kSelf] != top});

@@ -81,6 +81,8 @@ class AtomFinder::Collection {
   void add_scalar(const Expr& value, const Slot& slot) {
     if (value.is_bool()) return flags_.push_back(value);
     if (logic_.is_reference(value)) flags_.push_back(logic_.same(value, logic_.null));
+    if (logic_.is_reference(value) && slot.empty() && logic_.has_end())
+      flags_.push_back(logic_.same(value, logic_.end));
     if (logic_.is_reference(value) && slot.empty()) return loose_references_.push_back(value);
     const std::optional<Expr> rank =
         value.is_int() || is_rank(slot) ? m_.rank_of(value) : std::nullopt;
@@ -99,8 +101,14 @@ class AtomFinder::Collection {
       return;
     if (value.is_bool()) return flags_.push_back(value);
     if (logic_.is_reference(value) && (key.field == nullptr || where == Where::root))
-      flags_.push_back(logic_.same(value, logic_.null));
-    if (const auto cases = finder_.cases_.find(k); cases != finder_.cases_.end()) {
+      flags_.push_back(logic_.same(value, key.field == nullptr ? logic_.end : logic_.null));
+    if (const auto size = logic_.size_of_enum(key.type)) {
+      constexpr std::int64_t kMostConstants = 4;
+      for (std::int64_t n = 0; n < std::min(*size, kMostConstants); ++n)
+        flags_.push_back(
+            logic_.both(logic_.negated(logic_.same(value, logic_.null)),
+                        logic_.same(logic_.content(logic_.ordinal(), value), logic_.number(n))));
+    } else if (const auto cases = finder_.cases_.find(k); cases != finder_.cases_.end()) {
       for (const Expr& test : cases->second)
         flags_.push_back(replaced(logic_, test, {m_.own[k]}, {value}));
     } else if (value.is_int() || is_ranked) {

@@ -18,6 +18,7 @@ class Writer {
     if (const auto name = names_.find(whole); name != names_.end()) return name->second;
     const Expr e = unwrapped(whole);
     if (is(e, logic_.null)) return "null";
+    if (logic_.is_constant(e)) return subject_.shown_name(*logic_.field_of(e));
     if (const Field* f = logic_.field_of(e)) return part(e.arg(0)) + "." + subject_.shown_name(*f);
     for (const Subject::Own& own : subject_.own)
       if (is(e, own.at_entry)) return "this." + subject_.shown_name(*own.field);

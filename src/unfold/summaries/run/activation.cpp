@@ -126,8 +126,10 @@ Expr Activation::stored(const Expr& value, syntax::Type type) {
   const Expr leaf = path_.chosen(value);
   if (subject_.is_node(type)) return whole_ ? whole_->named(leaf) : leaf;
   const Field* holding = logic_.boxed_in(leaf);
-  if (holding == nullptr) {
-    path_.require(subject_.is_typed(leaf, type), "a node may be kept under another type");
+  if (holding == nullptr || subject_.is_key(type)) {
+    path_.require(subject_.is_typed(leaf, type), subject_.is_key(type)
+                                                     ? "a key may be no element"
+                                                     : "a node may be kept under another type");
     return leaf;
   }
   const Expr box = path_.fresh(leaf);
@@ -195,21 +197,23 @@ Expr Activation::same(const Expr& a, const Expr& b) {
            (forest_.is_owned(other) || (whole_ && whole_->is_above(other)));
   };
   if (is(x, y) || !(is_apart(x, y) || is_apart(y, x))) return logic_.same(x, y);
-  return logic_.both(logic_.same(x, logic_.null), logic_.same(y, logic_.null));
+  return logic_.both(logic_.same(x, logic_.end), logic_.same(y, logic_.end));
 }
 
 void Activation::fail(const Site& site, const Expr& guard) {
   if (site.kind == OutcomeKind::excluded) return path_.suppose(logic_.negated(guard));
   path_.at = site.where;
   const auto refusal = subject_.task.refusals.find(site.where);
-  if (site.kind != OutcomeKind::exception || refusal == subject_.task.refusals.end() ||
+  if (refusal == subject_.task.refusals.end() ||
+      site.kind != (refusal->second == Refusal::on_null_argument ? OutcomeKind::null_dereference
+                                                                 : OutcomeKind::exception) ||
       (!whole_ && refusal->second == Refusal::on_empty_input))
     return path_.fail_if(guard, site.kind == OutcomeKind::unsupported
                                     ? "code that is not supported may run"
                                     : "the method may fail");
   if (!path_.decide(guard)) return;
   if (refusal->second == Refusal::on_empty_input)
-    path_.require(logic_.same(whole_->root_at_entry(), logic_.null),
+    path_.require(logic_.same(whole_->root_at_entry(), logic_.end),
                   "the method may throw on a tree that is not empty");
   if (subject_.keeps && whole_) require_invariant("the invariant may not hold after the throw");
   if (subject_.keeps && !whole_)

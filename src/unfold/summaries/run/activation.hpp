@@ -47,6 +47,7 @@ class Activation final : public Effects {
              const Expr& guard) override;
   std::optional<Expr> allocated(syntax::ClassId of) override;
   Expr same(const Expr& a, const Expr& b) override;
+  Expr unknown(syntax::Type type) override { return forest_.unknown(type); }
   std::optional<Expr> instead_of(syntax::MethodId m, const Exprs& arguments,
                                  const Expr& guard) override;
   Expr read(const Field& f, const Expr& holder);

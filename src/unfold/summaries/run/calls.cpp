@@ -69,7 +69,7 @@ Places Activation::given_back(RecursionId id, const Exprs& arguments, const Expr
     places.push_back(
         {Place::Kind::scalar, "result", {value}, slot_of_result(recursions_[id].method)});
   } else if (s.changes_tree) {
-    if (!is(value, logic_.null)) raise(value, Role::tree);
+    if (!is(value, logic_.end)) raise(value, Role::tree);
     places.push_back(top_place("result", forest_.top(value, taken, "the result")));
   } else {
     places.push_back({Place::Kind::node, "result", forest_.fields(value, taken)});

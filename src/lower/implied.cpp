@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "implied.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include <heapsum/lower/foreign.hpp>
+#include <heapsum/lower/origin.hpp>
+#include <heapsum/models/elements.hpp>
+#include <heapsum/syntax/implied.hpp>
+
+namespace heapsum::lower {
+namespace {
+
+using syntax::FieldOf;
+using syntax::Implied;
+
+bool is_erased_element(const classfile::FieldType& type) {
+  return !type.is_array() &&
+         (type.class_name == kObject || type.class_name == "java/lang/Comparable");
+}
+
+/// In a signature, a class follows `<` or `;` only as a type argument.
+bool names_class_as_argument(std::string_view signature) {
+  int depth = 0;
+  for (std::size_t at = 1; at < signature.size(); ++at) {
+    const char before = signature[at - 1];
+    depth += before == '<' ? 1 : before == '>' ? -1 : 0;
+    if (depth > 0 && (before == '<' || before == ';') &&
+        (signature[at] == 'L' || signature[at] == '['))
+      return true;
+  }
+  return false;
+}
+
+class JavaImplier {
+ public:
+  JavaImplier(const LoweredEntry& lowered, syntax::Implier& implier)
+      : world_(lowered.world),
+        names_(lowered.names),
+        entry_(lowered.entry),
+        unkept_(lowered.start.keeps->unkept),
+        implier_(implier) {}
+
+  std::vector<std::string> of_keys() {
+    const auto element = std::ranges::find_if(names_.classes, [](const auto& lowered) {
+      return lowered.second == models::kLawfulElement.name;
+    });
+    if (element == names_.classes.end() || has_type_argument()) return {};
+    std::vector<FieldOf> keys;
+    std::ranges::copy_if(implier_.descent().ordered, std::back_inserter(keys), [&](const auto& f) {
+      const classfile::Field* declared = declaration_of(f);
+      return declared != nullptr && declared->signature.value_or("").starts_with('T') &&
+             is_erased_element(declared->type);
+    });
+    const std::string& of = element->first;
+    for (const Implied kind : {Implied::keys, Implied::elements}) {
+      if (unkept_.contains(syntax::implied_name(kind))) continue;
+      const std::vector<std::string> added = implier_.add_keys(kind, keys, of);
+      if (!added.empty()) implier_.assume_arguments(key_parameters(keys), of);
+      return added;
+    }
+    return {};
+  }
+
+  std::vector<std::string> of_sentinel() {
+    const syntax::Descent& descent = implier_.descent();
+    if (!descent.end || descent.end->first != implier_.checked().statics) return {};
+    const auto sentinel = names_.fields.find(implier_.name_of(*descent.end));
+    if (sentinel == names_.fields.end()) return {};
+    std::vector<std::string> all;
+    for (const FieldOf& f : descent.reads) {
+      const classfile::Field* declared = declaration_of(f);
+      if (declared == nullptr ||
+          unkept_.contains(syntax::sentinel_invariant(implier_.name_of(f).second)))
+        continue;
+      const std::string path = fmt::format("{}.{}", sentinel->second.name, declared->name);
+      for (const auto& cell : names_.left_by_earlier_calls)
+        if (const JavaNames::Member& java = names_.fields.at(cell);
+            java.owner == sentinel->second.owner && java.name == path && java.last == declared)
+          all.push_back(implier_.add_sentinel(f, cell));
+    }
+    return all;
+  }
+
+ private:
+  [[nodiscard]] const classfile::Field* declaration_of(const FieldOf& f) const {
+    const auto java = names_.fields.find(implier_.name_of(f));
+    const Klass* k =
+        java != names_.fields.end() ? &world_.hierarchy.find(java->second.owner) : nullptr;
+    if (k == nullptr || k->file == nullptr) return nullptr;
+    const auto at = std::ranges::find(k->file->fields, java->second.name, &classfile::Field::name);
+    return at == k->file->fields.end() ? nullptr : &*at;
+  }
+
+  /// With `Node<String> root` or `extends Tree<String>`, the keys are no elements.
+  [[nodiscard]] bool has_type_argument() const {
+    const auto of_root = [&](const FieldOf& root) {
+      const classfile::Field* declared = declaration_of(root);
+      return declared == nullptr || names_class_as_argument(declared->signature.value_or(""));
+    };
+    const auto of_class = [](const Klass* k) {
+      return k->file != nullptr && names_class_as_argument(k->file->signature.value_or("")) &&
+             !classfile::is_of_the_runtime(k->name);
+    };
+    return std::ranges::any_of(implier_.descent().roots, of_root) ||
+           std::ranges::any_of(world_.hierarchy.above_of(names_.entry_owner), of_class);
+  }
+
+  /// Those whose type is a variable that is erased like that of a key.
+  std::vector<std::size_t> key_parameters(const std::vector<FieldOf>& keys) {
+    const std::vector<Generic> types = world_.generics.parameters(entry_);
+    std::vector<std::size_t> all;
+    for (std::size_t i = 0; i < types.size(); ++i) {
+      const classfile::FieldType& erased = entry_.method->type->parameters[i];
+      const auto is_like = [&](const FieldOf& key) {
+        return declaration_of(key)->type.class_name == erased.class_name;
+      };
+      if (types[i] && types[i]->is_variable && is_erased_element(erased) &&
+          std::ranges::any_of(keys, is_like))
+        all.push_back(i);
+    }
+    return all;
+  }
+
+  World& world_;
+  const JavaNames& names_;
+  MethodPlace entry_;
+  const std::set<std::string>& unkept_;
+  syntax::Implier& implier_;
+};
+
+}  // namespace
+
+std::set<syntax::MethodId> foreign_methods(const syntax::Program& program, const JavaNames& names,
+                                           const std::set<syntax::MethodId>& invariants) {
+  // A checker of a class of the JDK is compiled into its package.
+  std::set<std::string> checked{classfile::top_level(names.entry_owner)};
+  for (const syntax::MethodId m : invariants)
+    if (const auto owner = names.classes.find(program[program[m].owner].name);
+        owner != names.classes.end())
+      checked.insert(classfile::top_level(owner->second));
+  const auto is_of_jdk = [&](const std::string& name) {
+    return classfile::is_of_the_runtime(name) && !checked.contains(classfile::top_level(name));
+  };
+  std::set<syntax::MethodId> all;
+  for (std::size_t i = 0; i < program.methods.size(); ++i) {
+    const syntax::Method& m = program.methods[i];
+    const auto owner = names.classes.find(program[m.owner].name);
+    const bool has_body = m.kind != syntax::Method::Kind::abstract;
+    if (owner == names.classes.end() || is_of_jdk(owner->second) ||
+        models::is_lawful(owner->second) || (has_body && is_in_model(program, m.body)))
+      all.emplace(i);
+  }
+  return all;
+}
+
+void drop_unused_elements(JavaNames& names) {
+  if (std::ranges::none_of(names.classes,
+                           [](const auto& c) { return models::is_lawful(c.second); }))
+    names.grounds.trusted.erase(assumptions::Trust::lawful_elements);
+}
+
+std::optional<std::string> add_implied(const LoweredEntry& lowered, syntax::Program& program,
+                                       std::vector<std::string>& assumed) {
+  if (assumed.empty() || (!lowered.start.keeps && !lowered.start.assumes_tree)) return {};
+  auto implier = syntax::Implier::of(
+      program, assumed,
+      [&](const auto& type, const auto& value) {
+        return lowered.world.shared.constant_or(type, value);
+      },
+      [&](const syntax::Program& checked, const auto& invariants) {
+        return foreign_methods(checked, lowered.names, invariants);
+      });
+  if (!implier) return {};
+  const auto add = [&](const std::vector<std::string>& names) {
+    assumed.insert(assumed.end(), names.begin(), names.end());
+    return !names.empty();
+  };
+  const bool has_all_code = !lowered.world.is_late() && lowered.names.reached.size() > 1;
+  if (lowered.start.assumes_tree && !add(implier->add_tree()) && has_all_code)
+    return fmt::format("heapsum: error: {}\n  hint: {}\n", syntax::kNoTree, syntax::kHintForNoTree);
+  if (!lowered.start.keeps) return {};
+  JavaImplier java(lowered, *implier);
+  add(java.of_sentinel());
+  add(java.of_keys());
+  return {};
+}
+
+}  // namespace heapsum::lower
