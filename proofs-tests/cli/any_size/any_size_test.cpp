@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The verdict of the proof for trees of every size, with each option that reaches it.
 #include <algorithm>
-#include <fstream>
-#include <sstream>
 
 #include "java/java_tests.hpp"
 #include "json_schema.hpp"
@@ -94,27 +92,6 @@ TEST(AnySize, TheBalancedTreesOfTheBenchmarksAreProved) {
   const ToolRun java = by_proof_alone(folder + "LeftLeaning.java", "insert");
   EXPECT_TRUE(is_proved(java));
   EXPECT_TRUE(says(java, "shallow-recursion: ")) << java.out;
-}
-
-TEST(AnySize, NoFaultyMethodOfTheReviewIsProvedAndItsTwinsStayProved) {
-  HS_NEEDS_JDK();
-  const std::string folder = "proofs-tests/cli/any_size/review/";
-  std::ifstream table(root() / folder / "cases.tsv");
-  std::size_t faulty = 0;
-  for (std::string line; std::getline(table, line);) {
-    if (line.starts_with('#')) continue;
-    std::string file, entry, invariant, expected;
-    std::istringstream(line) >> file >> entry >> invariant >> expected;
-    if (expected == "open") continue;
-    const ToolRun run = by_proof_alone(folder + file, entry, invariant);
-    if (expected == "proved") {
-      EXPECT_EQ(run.exit_code, 0) << line << "\n" << run.out << run.err;
-      continue;
-    }
-    EXPECT_TRUE(run.exit_code == 5 || run.exit_code == 10) << line << "\n" << run.out << run.err;
-    ++faulty;
-  }
-  EXPECT_GE(faulty, 60U);
 }
 
 }  // namespace

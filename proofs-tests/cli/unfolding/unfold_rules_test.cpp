@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The cases of the rules of unfolding, whose cards are in the rule book. Each suite has the name of its rule.
 #include <algorithm>
+#include <fstream>
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include "java/java_tools.hpp"
 #include "programs.hpp"
 
 namespace heapsum::testing::unfold_rules_test {
@@ -246,7 +248,8 @@ TEST(UnfoldReopen, ACallThatNeverEndsIsNoPass) {
     (bool valid (this @ walk (this $ root))))" +
           on_two("(l $ left := r)"),
       {"--k", "3"});
-  EXPECT_EQ(run.exit_code, 5) << run.out;
+  EXPECT_EQ(run.exit_code, 10) << run.out;
+  EXPECT_TRUE(says(run, "the invariant never returns")) << run.out;
 }
 
 TEST(UnfoldSeparate, AWriteThroughAParameterMayLieInsideAnOrderedSubtree) {
@@ -380,7 +383,7 @@ TEST(UnfoldRecheck, NoGhostFieldHidesAFault) {
   };
   EXPECT_EQ(keeps("(p $ g := (this $ rolls)) (if ((r $ g) = null) (r $ key := -1) else 0)"), 10);
   EXPECT_EQ(keeps("(p $ g := (this $ rolls))"), 0);
-  EXPECT_EQ(keeps("(r := (new Node)) (r $ seen := true) (r $ link := r) (this $ root := r)"), 5);
+  EXPECT_EQ(keeps("(r := (new Node)) (r $ seen := true) (r $ link := r) (this $ root := r)"), 10);
 }
 
 TEST(UnfoldMatch, ABoundMayWidenButNotNarrow) {
@@ -413,6 +416,52 @@ TEST(UnfoldMatch, AnObjectBehindAnotherFieldMayBeSharedWithAnySubtree) {
       "(var Item old := (r $ item) in (if (old != (l $ item)) (begin (r $ item := (new Item)) (old "
       "$ weight := 1)) else 0))";
   EXPECT_EQ(keeps_of(weighed + on_two(write), {"--k", "5"}).exit_code, 10);
+}
+
+const std::string kUnordered =
+    R"((bool plain [Node n] ((n = null) or (and ((n $ size) = 0) (this @ plain (n $ left)) (this @ plain (n $ right)))))
+    (bool valid (this @ plain (this $ root))))";
+const Words kDeepTree{"--k", "20", "--assume-tree"};
+
+TEST(UnfoldTree, AWriteBesideASubtreeOfATreeLeavesItFolded) {
+  const ToolRun run = keeps_of(kUnordered + on_two(kRotation), kDeepTree);
+  EXPECT_EQ(run.exit_code, 0) << run.out;
+}
+
+TEST(UnfoldTree, AParameterMayStillLieInsideASubtree) {
+  const std::string write = "(if (and (p != null) (p != r) (p != l)) (p $ size := 1) else 0)";
+  EXPECT_EQ(keeps_of(kUnordered + on_two(write), {"--k", "3", "--assume-tree"}).exit_code, 10);
+}
+
+TEST(UnfoldShape, ASubtreeMayMoveButMustNotBeLinkedTwice) {
+  const std::string link = "(r $ right := (l $ left))";
+  EXPECT_EQ(keeps_of(kUnordered + on_two(link + " (l $ left := null)"), kDeepTree).exit_code, 0);
+  const ToolRun twice = keeps_of(kUnordered + on_two(link), kDeepTree);
+  EXPECT_EQ(twice.exit_code, 10);
+  EXPECT_TRUE(says(twice, "--assume-tree after")) << twice.out;
+}
+
+TEST(UnfoldVisit, OnlyASetThatRejectsASecondVisitShowsATree) {
+  HS_NEEDS_JDK();
+  const auto mirrored = [](const std::string& visit) {
+    const ScratchFolder folder;
+    std::ofstream(folder.path("T.java")) << R"(import java.util.*;
+      public class T {
+        static class N { N left, right; }
+        N root;
+        boolean once(N n, Set<N> seen) { return n == null || )" +
+                                                visit +
+                                                R"( && once(n.left, seen) && once(n.right, seen); }
+        boolean valid() { return once(root, new HashSet<>()); }
+        public void test() { if (root != null) { N l = root.left; root.left = root.right; root.right = l; } }
+      })";
+    return heapsum(
+        unfolded({"check", folder.path("T.java"), "--entry", "test", "--keeps", "--k", "20",
+                  "--accept", "k,unwind,arrays", "--induction", "off", "--max-work", "50000"}));
+  };
+  const ToolRun rejecting = mirrored("seen.add(n)");
+  EXPECT_EQ(rejecting.exit_code, 0) << rejecting.out;
+  EXPECT_TRUE(says(mirrored("(seen.add(n) || n.left == null)"), "not unfolded because"));
 }
 
 }  // namespace

@@ -64,28 +64,28 @@ TEST_F(UnfoldedJava, ARecursionMayReturnANumberButNoBox) {
   EXPECT_FALSE(says(plain, "not unfolded")) << plain.out;
 }
 
-TEST_F(UnfoldedJava, OnlyAnInitializerThatCannotFailIsSkipped) {
+TEST_F(UnfoldedJava, AnInitializerThatFailsMakesTheInvariantFail) {
   const auto storing = [&](const std::string& value) {
     return keeps("static class H { static int zero, q = " + value + R"(;
         static boolean fine() { return true; } }
       boolean ok(N n) { return n == null || (n.key >= 0 || H.fine()) && ok(n.left); })",
                  "root.key = -1;", 2);
   };
-  EXPECT_TRUE(ends(storing("1 / zero"), 10, "a class initializer that may fail"));
+  EXPECT_TRUE(ends(storing("1 / zero"), 10, "the invariant ends in an error"));
   EXPECT_TRUE(ends(storing("1"), 0, "every valid input of up to 2 levels"));
 }
 
 TEST_F(UnfoldedJava, AnInitializerThatWritesToAnotherClassIsNotSkipped) {
   const std::string flagging = R"(static boolean flag;
     static class H { static { flag = true; } static boolean fine() { return true; } }
-    boolean ok(N n) { return n == null || H.fine() && n.key >= 0 && ok(n.left); })";
-  EXPECT_TRUE(says(keeps(flagging, "root.key = 1;", 2), "not unfolded because"));
+    boolean ok(N n) { return n == null || H.fine() && (!flag || n.key >= 0) && ok(n.left); })";
+  EXPECT_TRUE(ends(keeps(flagging, "root.key = -1;", 2), 10, "reproduced on a JVM"));
 }
 
-TEST_F(UnfoldedJava, AStaticSentinelIsNamedAsTheReason) {
+TEST_F(UnfoldedJava, AStaticSentinelIsAssumedToBeUnchanged) {
   const std::string ending = R"(static final N NIL = new N();
     boolean ok(N n) { return n == null || n == NIL || n.key >= 0 && ok(n.left); })";
-  EXPECT_TRUE(ends(keeps(ending, "root.key = -1;", 2), 10, "reads the static field NIL"));
+  EXPECT_TRUE(ends(keeps(ending, "root.key = -1;", 2), 10, "assuming the initial NIL.key"));
 }
 
 TEST_F(UnfoldedJava, AMethodWithTheNameOfAGeneratedOneIsEvaluated) {
@@ -99,7 +99,7 @@ TEST_F(UnfoldedJava, AMethodWithTheNameOfAGeneratedOneIsEvaluated) {
 TEST_F(UnfoldedJava, AStreamOfTheUserMayBeNull) {
   const std::string logging = R"(static java.io.PrintStream log = System.out;
     boolean ok(N n) { if (n == null) return true; if (n.key < 0) log.println("-"); return ok(n.left); })";
-  EXPECT_TRUE(ends(keeps(logging, "log = null;", 2), 10, "reads the static field log"));
+  EXPECT_TRUE(ends(keeps(logging, "log = null;", 2), 10, "ends in a null dereference"));
 }
 
 }  // namespace
