@@ -75,7 +75,7 @@ std::variant<Judgement, Error> check(const Request& request) try {
   auto how = settings(request);
   if (!how) return how.error();
   programs::Wanted what = wanted(request, programs::Purpose::judge);
-  what.all_classes = true;
+  java_options(what).all_classes = true;
   check::Settings limited;
   if (request.with_built_inputs) check::use_built_inputs(what, limited);
   auto targets = request.text

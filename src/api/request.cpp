@@ -22,10 +22,10 @@ programs::Wanted wanted(const Request& request, programs::Purpose purpose) {
   w.program = nameless(request);
   w.entry = request.entry;
   w.assumed = request.assumed;
-  w.class_path = request.class_path;
-  w.jdk = request.jdk;
+  java_options(w).class_path = request.class_path;
+  java_options(w).jdk = request.jdk;
   w.purpose = purpose;
-  if (purpose == programs::Purpose::judge) w.jml = jml::Null::by_annotation;
+  if (purpose == programs::Purpose::judge) java_options(w).jml = jml::Null::by_annotation;
   return w;
 }
 

@@ -39,7 +39,7 @@ void explore_driver(const task::Task& task, const drivers::Driver& driver, const
     // A JVM also finishes a path that was cut, or that came to unsupported code.
     if (const auto input = is_new ? desk.input_of(c) : std::nullopt)
       into.inputs.push_back(
-          driver.draws_in(java::scenario_of(java::JavaView(program, *task.target.java), *input)));
+          driver.draws_in(java::scenario_of(java::JavaView(program, *java_of(task.target)), *input)));
   };
   into.work = desk.work(desk.search(desk.budget(), hooks, {}).steps);
 }

@@ -4,7 +4,6 @@
 
 #include <string>
 
-#include <heapsum/apps/prob/prob.hpp>
 #include <heapsum/base/result.hpp>
 #include <heapsum/report/front_end.hpp>
 #include <heapsum/semantics/input_heap.hpp>
@@ -20,9 +19,5 @@ Result<report::HeapLiteral, std::string> read_heap(const std::string& file,
 Result<semantics::InputHeap, std::string> read_input(const std::string& file,
                                                      const report::HeapLiteral& literal,
                                                      const report::FrontEnd& source);
-
-/// What the file says of inputs, into the settings; nothing where no file is named. Empty: it is there; else the error, ready to
-/// print.
-std::string add_profile(const std::string& file, const std::string& encoding, prob::Settings& to);
 
 }  // namespace heapsum::cli

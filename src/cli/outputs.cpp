@@ -15,7 +15,6 @@
 #include "colours.hpp"
 #include "exit_codes.hpp"
 #include "interrupt.hpp"
-#include "output_kinds.hpp"
 
 namespace heapsum::cli {
 
@@ -39,11 +38,6 @@ Result<OutputPtr, std::string> open_output(const std::string& file,
   if (const std::string why = output->failure(); !why.empty())
     return Failure{cannot_write(file, why)};
   return output;
-}
-
-Result<OutputPtr, std::string> open_new_baseline(const options::Labels& labels) {
-  allow_update(labels.baseline);
-  return open_output(labels.new_baseline, {}, baseline_output());
 }
 
 std::unique_ptr<report::Writer> path_writer(const options::Run& options,

@@ -25,9 +25,6 @@ Result<OutputPtr, std::string> open_output(const std::string& file,
                                            const std::vector<std::string>& inputs,
                                            const OutputKind& kind = {});
 
-/// Opens the file of --write-baseline, which may be that of --baseline.
-Result<OutputPtr, std::string> open_new_baseline(const options::Labels& labels);
-
 /// -q suppresses this report.
 template <typename Kind>
 bool is_printed_text(const options::Report<Kind>& report) {

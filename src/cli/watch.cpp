@@ -37,7 +37,7 @@ Watch::Stamps Watch::now() const {
   std::vector<fs::path> files = files_of(what_.program, Kinds::with_sources);
   for (const std::string& other : what_.more)
     for (fs::path& file : files_of(other, Kinds::with_sources)) files.push_back(std::move(file));
-  std::vector<std::string> class_path = jvm::parts_of(what_.class_path);
+  std::vector<std::string> class_path = jvm::parts_of(java_options(what_).class_path);
   const bool is_name = programs::is_java(what_.program) && !has_extension(what_.program, ".java") &&
                        !what_.program.ends_with(".class");
   if (is_name && class_path.empty()) class_path.emplace_back(".");

@@ -143,7 +143,7 @@ std::shared_ptr<const programs::Target> Drivers::target(const Driver& driver) co
   target.purpose = programs::Purpose::judge;
   target.clauses = content_->clauses;
   linked->link = content_->place.store->link(driver.classes.begin()->first, target.program,
-                                             target.java.emplace(), [&target] {
+                                             as_java(target).names.emplace(), [&target] {
                                                if (!target.clauses.empty())
                                                  set_duties(target.program, target.clauses);
                                              });

@@ -9,8 +9,8 @@
 #include <fmt/format.h>
 #include <mpi.h>
 
-#include <heapsum/cli/cli.hpp>
 #include <heapsum/cluster/link.hpp>
+#include <heapsum/tool/tool.hpp>
 
 namespace {
 
@@ -108,9 +108,9 @@ class MpiLink : public heapsum::cluster::Link {
 
 }  // namespace
 
-int main(int argc, char** argv) {
+int heapsum::cli::start(int argc, char** argv, const Tool& tool) {
   MpiLink link(argc, argv);
-  const int code = heapsum::cli::run_command_line(argc, argv, &link);
+  const int code = link.rank() > 0 ? run_helper(argc, argv, tool, link) : run_command_line(argc, argv, tool, &link);
   std::fflush(nullptr);
   return code;
 }

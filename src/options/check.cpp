@@ -116,7 +116,7 @@ void settle_built_inputs(const CLI::App& check, Check& into) {
   };
   refuse(into.find_invariants, "--find-invariants");
   refuse(into.checks_laws, "--property laws");
-  refuse(check.count("--elements") > 0 && !into.what.has_lawful_elements, "--elements any");
+  refuse(check.count("--elements") > 0 && !java_options(into.what).has_lawful_elements, "--elements any");
   refuse(check.count("--fail-on") > 0 &&
              std::ranges::any_of(into.labels.failing,
                                  [](report::Label l) { return l != report::Label::bug; }),
@@ -214,8 +214,8 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
   const bool is_view = flags.format == ReportKind::html;
   const std::string usual = is_view ? "html" : "text";
   into.what.purpose = programs::Purpose::judge;
-  into.what.all_classes = true;
-  into.what.jml = jml::Null::by_annotation;
+  java_options(into.what).all_classes = true;
+  java_options(into.what).jml = jml::Null::by_annotation;
   add_program(check, into.what);
   add_project(check, into.what);
   add_regions(check, into.what);

@@ -13,7 +13,7 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
-#include <heapsum/options/options.hpp>
+#include <heapsum/options/commands.hpp>
 #include "numbers/values.hpp"
 
 namespace heapsum::options {
@@ -58,9 +58,8 @@ enum class Modes : std::uint8_t { all, symbolic };
 /// "lazy, lazier, lazier#, summary"
 std::string mode_words(Modes modes, std::string_view separator);
 
-void add_program(CLI::App& command, programs::Wanted& into);
-/// Of add_program, PROGRAM and where a Java program has its classes.
-void add_source(CLI::App& command, programs::Wanted& into);
+/// --entry and --assume-method.
+void add_entry(CLI::App& command, programs::Wanted& into);
 void add_encoding(CLI::App& command, programs::Wanted& into);
 /// --region, of commands whose inputs no search makes.
 void add_regions(CLI::App& command, programs::Wanted& into);
@@ -80,12 +79,9 @@ void add_bounds(CLI::App& command, task::Settings& into);
 /// Of these, --scope, --max-array-length; --timeout, --max-work, --max-memory.
 void add_sizes(CLI::App& command, task::Limits& into);
 void add_budget(CLI::App& command, task::Budget& into);
-/// An option that is refused with a Javalite program.
-void only_for_java(CLI::Option* option, const programs::Wanted& what);
 /// An option that is ignored with a warning where it has no effect. `obstacle` says why, or nothing; it may look at
 /// what options that are added to the command before this one have filled in.
 void ignored_unless(CLI::Option* option, const std::function<std::string()>& obstacle);
-void ignored_unless_java(CLI::Option* option, const programs::Wanted& what);
 /// An option that takes a text; an empty one is ignored with a warning.
 CLI::Option* add_text(CLI::App& command, const std::string& names, std::string& into,
                       const std::string& text, const std::string& kind);
@@ -96,35 +92,17 @@ void add_first(CLI::App& command, const char* name, std::optional<std::uint64_t>
 std::optional<std::uint64_t> read_first(const std::string& option,
                                         const std::vector<std::string>& words,
                                         std::string_view others = {});
-/// No given option bounds the inputs or assumes something about them.
-bool admits_all_calls(const CLI::App& command);
-/// The same, apart from --assume-method and --unknown.
-bool admits_all_walks(const CLI::App& command);
 void add_output(CLI::App& command, std::string& into);
 void add_mode(CLI::App& command, task::Mode& into, Modes modes);
 /// --invariant. check_invariant refuses what does not go with it, and makes of guard what it stands for.
 void add_invariant(CLI::App& command, task::Settings& into);
-void use_lawful_elements(const CLI::App& command, programs::Wanted& into);
 void add_tree(CLI::App& command, programs::Wanted& into);
 void check_invariant(const programs::Wanted& what, task::Settings& how);
-/// Returns the bounds that --bounds auto may raise. A scope says how large heaps are.
-task::BoundKinds bounds_not_given(const CLI::App& command);
 /// --merge. check_merge refuses what does not go with it.
 /// Also makes deferred sets the default.
 void add_sets(CLI::App& command, task::Settings& into);
 void add_merge(CLI::App& command, task::Settings& into);
 void check_merge(const task::Settings& how);
 void add_progress(CLI::App& command, When& into);
-/// Of commands that run Java programs. `what`: what is replayed or run.
-void add_replay(CLI::App& command, jvm::Trust& into, const programs::Wanted& program,
-                const std::string& what);
-void add_second_opinion(CLI::App& command, bool& into);
-/// Of commands that look at every method of a class. `doing`: "Check".
-void add_methods(CLI::App& command, task::Settings& how, std::string& of_class,
-                 const std::string& doing, const std::string& otherwise = "the entry's class");
-
-/// The flags of add_methods do not contradict each other or --entry.
-void check_methods(const CLI::App& command, const task::Settings& how, const std::string& entry,
-                   const std::string& of_class);
 
 }  // namespace heapsum::options

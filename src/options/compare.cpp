@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "compare.hpp"
+#include <heapsum/options/commands.hpp>
 
 #include <utility>
 
@@ -114,9 +114,10 @@ void settle_comparison(const CLI::App& command, Compare& into) {
 
 }  // namespace
 
-void add_compare(CLI::App& compare, Compare& into) {
+void add_compare(CLI::App& compare, Compare& into, AddSource add_source) {
   compare.footer(kCompareExamples);
-  add_program(compare, into.what);
+  add_source(compare, into.what);
+  add_entry(compare, into.what);
   compare.add_option("MORE", into.what.more, "Further programs, for the same table")->type_name("");
   add_bounds(compare, into.how.how);
   add_scopes(compare, into.how);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "diff.hpp"
+#include <heapsum/options/commands.hpp>
 
 #include <heapsum/base/shell_word.hpp>
 
@@ -116,9 +116,10 @@ void settle_invariant(const CLI::App& command, Diff& into) {
 
 }  // namespace
 
-void add_diff(CLI::App& diff, Diff& into) {
+void add_diff(CLI::App& diff, Diff& into, AddSource add_source) {
   diff.footer(kDiffExamples);
-  add_program(diff, into.what);
+  add_source(diff, into.what);
+  add_entry(diff, into.what);
   add_k(diff, into.how.how.limits);
   add_bounds(diff, into.how.how);
   add_choice(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "equiv.hpp"
+#include "shared.hpp"
 
 #include <algorithm>
 #include <array>

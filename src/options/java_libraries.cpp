@@ -5,9 +5,9 @@
 #include <zipconf.h>
 #include <pugixml.hpp>
 
-#include "texts/texts.hpp"
+#include <heapsum/tool/tool.hpp>
 
-namespace heapsum::options {
+namespace heapsum::cli {
 
 std::string java_libraries() {
   return fmt::format("libzip {}, libseccomp {}.{}.{}, pugixml {}.{}", LIBZIP_VERSION,
@@ -15,4 +15,4 @@ std::string java_libraries() {
                      PUGIXML_VERSION % 1000 / 10);
 }
 
-}  // namespace heapsum::options
+}  // namespace heapsum::cli

@@ -2,7 +2,7 @@
 // The options of scan and check that choose findings: --show, --fail-on, --baseline and --write-baseline.
 #pragma once
 
-#include "common.hpp"
+#include "shared.hpp"
 
 namespace heapsum::options {
 

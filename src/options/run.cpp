@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "run.hpp"
+#include <heapsum/options/commands.hpp>
 
 #include "inputs/contracts.hpp"
 #include "limits.hpp"
@@ -37,10 +37,10 @@ void add_list(CLI::App& command, bool& into) {
 }
 
 /// Nothing is explored with --list-unsupported: what belongs to an exploration is ignored beside it.
-void check_list(const CLI::App& run) {
+void check_list(const CLI::App& run, AddSource add_source) {
   CLI::App lower;
   Lower unused;
-  add_lower(lower, unused);
+  add_lower(lower, unused, add_source);
   // The core build lacks that command.
   const auto is_lower = [](const CLI::App* command) { return command->get_name() == "lower"; };
   const std::string hint = run.get_parent()->get_subcommands(is_lower).empty()
@@ -184,7 +184,6 @@ void check_smt(const Run& o) {
 }
 
 void check_run(const CLI::App& run, Run& o) {
-  if (o.list_unsupported) return check_list(run);
   check_main(run, o);
   check_concrete(run, o);
   check_invariant(o.what, o.how);
@@ -208,9 +207,10 @@ void check_run(const CLI::App& run, Run& o) {
 
 }  // namespace
 
-void add_run(CLI::App& run, Run& into) {
+void add_run(CLI::App& run, Run& into, AddSource add_source) {
   run.footer(kRunExamples);
-  add_program(run, into.what);
+  add_source(run, into.what);
+  add_entry(run, into.what);
   add_regions(run, into.what);
   add_k(run, into.how.limits);
   add_bounds(run, into.how);
@@ -218,12 +218,14 @@ void add_run(CLI::App& run, Run& into) {
   add_exploration(run, into);
   add_shown(run, into);
   add_limits(run, into.how.limits);
-  run.final_callback([&run, &into] { check_run(run, into); });
+  run.final_callback([&run, &into, add_source] {
+ if (into.list_unsupported) check_list(run, add_source); else check_run(run, into); });
 }
 
-void add_lower(CLI::App& lower, Lower& into) {
+void add_lower(CLI::App& lower, Lower& into, AddSource add_source) {
   lower.footer(kLowerExamples);
-  add_program(lower, into.what);
+  add_source(lower, into.what);
+  add_entry(lower, into.what);
   add_output(lower, into.output);
   add_list(lower, into.list_unsupported);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "scan.hpp"
+#include "shared.hpp"
 
 #include <map>
 #include <set>
@@ -48,8 +48,8 @@ void add_scan_reports(CLI::App& command, Scan& into) {
 void add_scan(CLI::App& command, Scan& into) {
   command.footer(kScanExamples);
   into.what.purpose = programs::Purpose::judge;
-  into.what.all_classes = true;
-  into.what.jml = jml::Null::by_annotation;
+  java_options(into.what).all_classes = true;
+  java_options(into.what).jml = jml::Null::by_annotation;
   add_source(command, into.what);
   add_project(command, into.what);
   command.get_option("PROGRAM")->description(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "show.hpp"
+#include "shared.hpp"
 
 #include <algorithm>
 
@@ -57,21 +57,6 @@ void add_show(CLI::App& show, Show& into) {
                             : std::string();
     });
   add_output(show, into.output);
-}
-
-std::vector<std::string> arguments_of(int argc, char** argv) {
-  const std::vector<std::string> words(argv + 1, argv + argc);
-  std::vector<std::string> given;
-  for (const std::string& word : words)
-    if (word == "-cp") {
-      given.emplace_back("--class-path");
-    } else if (word.starts_with("--") && word.ends_with("=")) {
-      given.insert(given.end(), {word.substr(0, word.size() - 1), ""});
-    } else {
-      given.push_back(word);
-    }
-  std::reverse(given.begin(), given.end());
-  return given;
 }
 
 }  // namespace heapsum::options

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "testgen.hpp"
+#include "shared.hpp"
 
 #include <map>
 
@@ -86,9 +86,9 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
           "gives an input for each of its paths");
     if (!programs::may_be_java(into.what.program)) into.how.defects = testgen::Expected::exception;
     const bool by_contract = into.how.oracle == testgen::Oracle::contract;
-    if (into.what.jml && !by_contract)
+    if (java_options(into.what).jml && !by_contract)
       throw CLI::ValidationError("--nullable-by-default needs --oracle contract");
-    if (by_contract && !into.what.jml) into.what.jml = jml::Null::by_annotation;
+    if (by_contract && !java_options(into.what).jml) java_options(into.what).jml = jml::Null::by_annotation;
     check_invariant(into.what, into.how.how);
     if (into.how.trust == jvm::Trust::off) into.how.running = testgen::Running::no;
   });

@@ -156,7 +156,7 @@ std::vector<JavaSubject::Hidden> JavaSubject::hidden_methods() {
 std::vector<JavaSubject::Hidden> JavaSubject::inheriting(const lower::JavaNames& entry) {
   std::vector<Hidden> all;
   const auto file = classes_.find(entry.entry_owner);
-  if (!wanted_.all_classes || entry.entry_is_static || !file || file.value() == nullptr) return all;
+  if (!java_options(wanted_).all_classes || entry.entry_is_static || !file || file.value() == nullptr) return all;
   const std::string name = shown_method(entry.entry_method, entry.entry_owner);
   for (const classfile::Method& m : file.value()->methods) {
     if (m.name != name || m.descriptor != entry.entry_descriptor) continue;
@@ -172,7 +172,7 @@ std::vector<JavaSubject::Hidden> JavaSubject::inheriting(const lower::JavaNames&
 std::vector<std::string> JavaSubject::methods_beyond(
     const std::set<const classfile::Method*>& reached) {
   std::vector<std::string> all;
-  if (!wanted_.entry.empty() || !wanted_.all_classes) return all;
+  if (!wanted_.entry.empty() || !java_options(wanted_).all_classes) return all;
   classfile::Hierarchy hierarchy(classes_,
                                  [](std::string_view) { return std::optional<std::string>(); });
   const auto may_fail = [](const classfile::Klass* k) {

@@ -13,6 +13,7 @@
 #include <heapsum/syntax/children.hpp>
 #include <heapsum/syntax/standard.hpp>
 
+#include "contracts/contracts.hpp"
 #include "contracts/regions.hpp"
 #include "java_roles.hpp"
 #include "read.hpp"
@@ -68,6 +69,15 @@ class JavaTarget final : public report::JavaFrontEnd {
                : "";
   }
 
+  std::vector<std::string> unsupported_code() const override {
+    std::vector<std::string> all;
+    for (const lower::Unsupported& u : java_origin(target_).unsupported)
+      all.push_back(fmt::format("{}: {}", u.where, u.what));
+    return all;
+  }
+
+  bool prints() const override { return java_origin(target_).printing.has_value(); }
+
   Output output_of(const semantics::Config& ended) const override {
     auto [out, err] = jvm::printed(view(), ended);
     return {std::move(out), std::move(err)};
@@ -95,7 +105,7 @@ bool tests_an_object(const syntax::Program& program, const std::set<syntax::Expr
 
 InputClasses input_classes(const Target& target) {
   const syntax::Program& program = target.program;
-  const java::JavaView view(program, target.java.value());
+  const java::JavaView view(program, java_of(target).value());
   std::vector<syntax::ClassId> types;
   const auto add = [&](syntax::ClassId of) {
     if (std::ranges::count(types, of) == 0) types.push_back(of);
@@ -130,11 +140,11 @@ InputClasses input_classes(const Target& target) {
   const auto is_of_jdk = [](const auto& method) {
     return classfile::is_of_the_runtime(method.second);
   };
-  return std::ranges::all_of(target.deferred, is_of_jdk) ? found : InputClasses::open;
+  return std::ranges::all_of(deferred_in(target), is_of_jdk) ? found : InputClasses::open;
 }
 
 lower::Need need_of(const Target& target, const Probe& probe) {
-  if (target.deferred.empty() || !probe) return {};
+  if (deferred_in(target).empty() || !probe) return {};
   const InputClasses inputs = input_classes(target);
   auto ends = inputs != InputClasses::open ? probe(target) : std::nullopt;
   if (!ends || (inputs == InputClasses::open_by_object && tests_an_object(target.program, *ends)))
@@ -157,7 +167,7 @@ Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_sec
     if (!made) return Failure{made.error()};
     auto [lowered, deferred] = std::move(made).value();
     last = std::make_shared<Target>(java_target(wanted, std::move(lowered)));
-    last->deferred = std::move(deferred);
+    as_java(*last).deferred = std::move(deferred);
     if (std::string wrong = set_regions(*last, one.java->regions()); !wrong.empty())
       return Failure{std::move(wrong)};
     return TargetSupply::Shared(last);
@@ -167,7 +177,7 @@ Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_sec
                       {wanted.budget, is_on_demand ? lower::Extent{} : lower::Extent::all()});
   const auto served = supply.serve(end, [&](const auto& part) { return need_of(*part, probe); });
   if (!served.last) return Failure{served.last.error()};
-  last->deferred.clear();  // no path calls them
+  as_java(*last).deferred.clear();  // no path calls them
   last->took = Clock::now() - begin;
   one.methods.push_back(std::move(*last));
   return one;
@@ -178,11 +188,10 @@ Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_sec
 Target java_target(const Wanted& wanted, lower::Lowered lowered) {
   Target target{.file = wanted.program, .program = std::move(lowered.program)};
   target.assumed = assumed_of(target.program, wanted);
-  target.java = std::move(lowered.names);
   target.purpose = wanted.purpose;
   target.encoding = wanted.encoding;
-  target.printing = std::move(lowered.printing);
-  target.unsupported = std::move(lowered.unsupported);
+  as_java(target) = {std::move(lowered.names), std::move(lowered.printing),
+                     std::move(lowered.unsupported)};
   return target;
 }
 
@@ -198,7 +207,7 @@ std::vector<RegionOf> regions_of(const Contracted& source) {
 }
 
 std::shared_ptr<const report::FrontEnd> java_front_end(const Target& target) {
-  return std::make_shared<const JavaTarget>(target, target.java.value());
+  return std::make_shared<const JavaTarget>(target, java_of(target).value());
 }
 
 Result<Target, std::string> read_java(const Wanted& wanted, double timeout_seconds,

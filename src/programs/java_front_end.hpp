@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the list of front ends takes from Java.
+// The parts of Java as a programs::Language.
 #pragma once
 
 #include <heapsum/programs/input_files.hpp>
 #include <heapsum/programs/target.hpp>
 
 namespace heapsum::programs {
+
+Target java_target(const Wanted& wanted, lower::Lowered lowered);
 
 /// True for a folder, an archive, or what looks like the name of a package.
 bool may_hold_classes(const std::string& name);

@@ -185,9 +185,9 @@ JavaSubject::Opened JavaSubject::open(const Wanted& wanted) {
 JavaSubject::Opened JavaSubject::open(const Wanted& wanted, const Subject& found,
                                       cage::Scratch scratch) {
   std::string path = found.root;
-  if (!wanted.class_path.empty()) path += (path.empty() ? "" : ":") + wanted.class_path;
+  if (!java_options(wanted).class_path.empty()) path += (path.empty() ? "" : ":") + java_options(wanted).class_path;
   if (path.empty()) path = ".";
-  const std::string home = java_home(wanted.jdk);
+  const std::string home = java_home(java_options(wanted).jdk);
   auto classes = classfile::ClassPath::open(path, home);
   if (!classes) return Failure{render(classes.error())};
   std::unique_ptr<JavaSubject> opened(
@@ -260,12 +260,12 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
                      is_main,
                      wanted_.purpose == Purpose::run,
                      wanted_.purpose == Purpose::judge,
-                     wanted_.unknown};
-  start.implementations = wanted_.implementations;
+                     java_options(wanted_).unknown};
+  start.implementations = java_options(wanted_).implementations;
   start.serves_contracts = wanted_.by_contract.every || !wanted_.by_contract.methods.empty();
-  start.is_library_raw = wanted_.is_library_raw;
-  start.input_use = wanted_.input_use;
-  start.has_lawful_elements = wanted_.has_lawful_elements;
+  start.is_library_raw = java_options(wanted_).is_library_raw;
+  start.input_use = java_options(wanted_).input_use;
+  start.has_lawful_elements = java_options(wanted_).has_lawful_elements;
   start.named_classes = wanted_.named_classes;
   if (wanted_.entry.empty() && wanted_.assumed.empty() && !is_main) start.facts = &facts();
   for (const std::string& m : wanted_.assumed)
@@ -346,7 +346,7 @@ bool JavaSubject::asks_unknowns() {
   const bool is_source = has_extension(wanted_.program, ".java");
   for (const std::string& name : beside_)
     if (is_source || name.starts_with(name_ + "$")) own.push_back(name);
-  return lower::asks_unknowns(classes_, own, wanted_.unknown);
+  return lower::asks_unknowns(classes_, own, java_options(wanted_).unknown);
 }
 
 bool JavaSubject::is_symbolic_main() { return has_main(classes_, name_) && asks_unknowns(); }
@@ -367,7 +367,7 @@ std::vector<JavaSubject::Method> JavaSubject::methods() {
     const bool is_usual = is_nameable_outside(*found.value()) || !has_obligations(file, name_);
     const bool is_callable =
         is_usual && !m.flags.is_private() &&
-        (!m.name.starts_with('<') || (wanted_.all_classes && takes_input(*found.value(), m)) ||
+        (!m.name.starts_with('<') || (java_options(wanted_).all_classes && takes_input(*found.value(), m)) ||
          must_establish(*found.value(), m, wanted_, beside_, classes_));
     if (role == EntryRole::none || (role != EntryRole::obliged && !is_callable)) continue;
     Method one{fmt::format("{}{}", m.name, m.descriptor), !m.flags.is_static()};

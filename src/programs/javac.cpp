@@ -17,7 +17,7 @@ namespace fs = std::filesystem;
 /// javac runs nothing of the program. Where no walls can be closed, it runs all the same.
 Result<cage::RunEnd, std::string> run_javac(const Wanted& wanted, const Compilation& what) {
   constexpr std::chrono::minutes kLongest{2};
-  const std::string home = compiler_home(java_home(wanted.jdk));
+  const std::string home = compiler_home(java_home(java_options(wanted).jdk));
   if (home.empty())
     return Failure{fmt::format(
         "{}: error: there is no javac to compile it\n"

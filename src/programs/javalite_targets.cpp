@@ -12,6 +12,7 @@
 #include <heapsum/syntax/slices.hpp>
 
 #include "invariant_methods.hpp"
+#include "javalite_targets.hpp"
 #include "read.hpp"
 
 namespace heapsum::programs {

@@ -188,9 +188,9 @@ Lengths lengths_in(const syntax::Program& program) {
 }
 
 Lengths lengths_in(const Target& target, JavaSubject* java) {
-  if (java == nullptr || !target.java) return lengths_in(target.program);
-  return lengths_in(java->classes(), target.java->entry_owner,
-                    target.java->entry_method + target.java->entry_descriptor);
+  if (java == nullptr || !java_of(target)) return lengths_in(target.program);
+  return lengths_in(java->classes(), java_of(target)->entry_owner,
+                    java_of(target)->entry_method + java_of(target)->entry_descriptor);
 }
 
 }  // namespace heapsum::programs

@@ -31,7 +31,7 @@ std::vector<const classfile::ClassFile*> with_superclasses(classfile::ClassPath&
 
 OmittedFields omitted_fields(const Targets& targets) {
   OmittedFields omitted;
-  const auto& names = targets.methods.at(0).java;
+  const auto& names = java_of(targets.methods.at(0));
   if (!names || !targets.java) return omitted;
   std::set<std::pair<std::string_view, std::string_view>> lowered;
   for (const auto& [written, field] : names->fields) lowered.emplace(field.owner, field.name);

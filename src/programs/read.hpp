@@ -9,7 +9,7 @@
 
 #include <heapsum/base/result.hpp>
 #include <heapsum/base/source.hpp>
-#include <heapsum/programs/target_list.hpp>
+#include <heapsum/programs/target.hpp>
 
 namespace heapsum::programs {
 
@@ -34,13 +34,7 @@ std::vector<std::string> assumed_of(const syntax::Program& program, const Wanted
 Result<Target, std::string> javalite_target(const Wanted& wanted, const Source& source,
                                             const std::string& entry, syntax::Unfit unfit);
 
-/// Lists the entry, or the methods of a class.
-Result<TargetList, std::string> javalite_targets(const Result<Source, std::string>& source,
-                                                 const Wanted& wanted, const std::string& of_class);
-
 /// What becomes of contracts; nothing: they stay what they are.
 std::optional<syntax::ByContract> contracts_of(const Wanted& wanted);
-
-Target java_target(const Wanted& wanted, lower::Lowered lowered);
 
 }  // namespace heapsum::programs

@@ -61,8 +61,8 @@ std::string as_given(std::string said, const std::string& whole, const std::stri
 }
 
 bool is_on_class_path(const Wanted& wanted, const std::string& name) {
-  if (wanted.class_path.empty()) return false;
-  auto path = classfile::ClassPath::open(wanted.class_path, "");
+  if (java_options(wanted).class_path.empty()) return false;
+  auto path = classfile::ClassPath::open(java_options(wanted).class_path, "");
   if (!path) return false;
   const auto found = std::move(path).value().bytes_of(name);
   return found && found.value();
@@ -85,10 +85,10 @@ bool names_neighbour(const Wanted& wanted, const fs::path& folder) {
 /// Without a class path javac looks in the working directory. That may hold another version of the program, so the source's own
 /// tree comes first. A folder without packages may hold unrelated programs, and counts only where such a clash exists.
 std::string lookup_path(const Wanted& wanted) {
-  const std::string others = wanted.class_path.empty() ? "." : wanted.class_path;
+  const std::string others = java_options(wanted).class_path.empty() ? "." : java_options(wanted).class_path;
   if (const std::string root = source_root(wanted); !root.empty()) return root + ":" + others;
   const fs::path folder = fs::absolute(wanted.program).parent_path();
-  const bool clashes = wanted.class_path.empty() &&
+  const bool clashes = java_options(wanted).class_path.empty() &&
                        std::ranges::any_of(java_files_in(folder), [](const fs::path& file) {
                          std::error_code missing;
                          return fs::exists(file.filename(), missing);
@@ -103,7 +103,7 @@ std::vector<std::string> lookup_paths(const Wanted& wanted, const std::string& i
   const fs::path folder = fs::absolute(wanted.program).parent_path();
   if (!names_neighbour(wanted, folder)) return {usual};
   if (!usual.starts_with(folder.string() + ":")) return {usual + ":" + folder.string(), usual};
-  return wanted.class_path.empty() ? std::vector{usual, into} : std::vector{usual};
+  return java_options(wanted).class_path.empty() ? std::vector{usual, into} : std::vector{usual};
 }
 
 struct JavacRun {
@@ -128,7 +128,7 @@ JavacRun first_accepted(const Wanted& wanted, const std::vector<std::string>& so
     if (paths.size() > 1 && path == paths.front() &&
         std::ranges::none_of(java_files_in(fs::absolute(wanted.program).parent_path()), is_given))
       what.options = {"-Xprefer:source"};
-    return JavacRun{path, compile_with_library(wanted, what, text, wanted.class_path)};
+    return JavacRun{path, compile_with_library(wanted, what, text, java_options(wanted).class_path)};
   };
   JavacRun with_folder = compile(paths.front());
   if (paths.size() == 1 || !with_folder.is_refused()) return with_folder;
@@ -212,7 +212,7 @@ std::vector<std::string> package_in_jar(const std::string& jar, const std::strin
 Result<Subject, std::string> named_class(const Wanted& wanted) {
   Subject subject{wanted.program, {}, {}};
   std::ranges::replace(subject.name, '.', '/');
-  std::istringstream entries(wanted.class_path + ":");
+  std::istringstream entries(java_options(wanted).class_path + ":");
   for (std::string entry; subject.beside.empty() && std::getline(entries, entry, ':');) {
     const fs::path file = fs::absolute(fs::path(entry) / (subject.name + ".class"));
     if (std::error_code failed; fs::exists(file, failed))

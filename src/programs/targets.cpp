@@ -8,10 +8,11 @@
 #include <heapsum/programs/deadline.hpp>
 #include <heapsum/programs/selection.hpp>
 #include <heapsum/programs/target_list.hpp>
-#include <heapsum/programs/text.hpp>
 
 #include "contracts/contracts.hpp"
 #include "contracts/regions.hpp"
+#include "java_front_end.hpp"
+#include "javalite_targets.hpp"
 #include "read.hpp"
 
 namespace heapsum::programs {
@@ -22,15 +23,15 @@ namespace {
 const std::string* unused_pattern(const Wanted& wanted, const Targets& targets) {
   const auto is_used = [&](const std::string& pattern) {
     return std::ranges::any_of(targets.methods, [&](const Target& t) {
-      return std::ranges::any_of(t.java->unknown, [&](const lower::JavaNames::Unknown& u) {
+      return std::ranges::any_of(java_of(t)->unknown, [&](const lower::JavaNames::Unknown& u) {
         return lower::names_method(pattern, u.owner, u.method);
       });
     });
   };
-  const auto is_whole = [](const Target& t) { return t.unsupported.empty(); };
-  const auto at = std::ranges::find_if_not(wanted.unknown, is_used);
+  const auto is_whole = [](const Target& t) { return java_origin(t).unsupported.empty(); };
+  const auto at = std::ranges::find_if_not(java_options(wanted).unknown, is_used);
   if (!std::ranges::all_of(targets.methods, is_whole)) return nullptr;
-  return at == wanted.unknown.end() || targets.methods.empty() ? nullptr : &*at;
+  return at == java_options(wanted).unknown.end() || targets.methods.empty() ? nullptr : &*at;
 }
 
 /// An invariant that says nothing of any of the methods; nothing: there is none.
@@ -74,8 +75,8 @@ const std::string* pattern_without_entry(const Project& project, const Entries& 
                                [&](const Entry& e) { return one.has(e.owner, e.method); }) ||
            std::ranges::any_of(project.all_classes(), is_whole_or_excluded);
   };
-  const auto at = std::ranges::find_if_not(wanted.include, has_entry);
-  return at == wanted.include.end() ? nullptr : &*at;
+  const auto at = std::ranges::find_if_not(java_options(wanted).include, has_entry);
+  return at == java_options(wanted).include.end() ? nullptr : &*at;
 }
 
 TargetList list_of_entries(const std::shared_ptr<Project>& project, const std::string& first,
@@ -120,7 +121,7 @@ Result<TargetList, std::string> java_targets(const Wanted& wanted, const std::st
         wanted.program,
         project.is_single() ? "class " + classfile::java_name(project.files()[0]) : "it")};
   // With a part that is left out, the verdict is open anyway.
-  const bool is_whole = wanted.all_classes && !wanted.is_ours && wanted.entry.empty() &&
+  const bool is_whole = java_options(wanted).all_classes && !wanted.is_ours && wanted.entry.empty() &&
                         of_class.empty() && all.left_out.empty();
   if (const std::string* pattern =
           is_whole && !budget.is_expired() ? pattern_without_entry(project, all) : nullptr)
@@ -181,7 +182,7 @@ Result<Target, std::string> JavaSubject::target(const std::string& entry, syntax
   Target target = java_target(wanted_, std::move(part.lowered));
   if (std::string wrong = set_regions(target, regions()); !wrong.empty())
     return Failure{std::move(wrong)};
-  target.deferred = std::move(part.deferred);
+  as_java(target).deferred = std::move(part.deferred);
   target.not_checked = std::move(gaps);
   target.contracts = std::move(contracts);
   target.clauses = clauses();
@@ -210,7 +211,7 @@ TargetList list_of(const std::shared_ptr<Project>& project, const std::string& f
 Result<Targets, std::string> all_targets(const TargetList& list, const Wanted& wanted,
                                          double timeout_seconds,
                                          std::optional<std::size_t> instructions) {
-  if (!wanted.unknown.empty() || !wanted.regions.empty()) instructions.reset();
+  if (!java_options(wanted).unknown.empty() || !wanted.regions.empty()) instructions.reset();
   const Clock::time_point begin = Clock::now() - list.took;
   Targets all{.file = list.file, .left_out = list.left_out, .java = list.java};
   std::string wrong =

@@ -150,15 +150,15 @@ std::vector<std::string> doubts_about_classes(const syntax::Program& program,
 }  // namespace
 
 std::vector<std::string> unknown_classes(const Target& target) {
-  if (!target.java) return {};
-  return doubts_about_classes(target.program, *target.java,
-                              called_stubs(target.program, *target.java));
+  if (!java_of(target)) return {};
+  return doubts_about_classes(target.program, *java_of(target),
+                              called_stubs(target.program, *java_of(target)));
 }
 
 std::vector<std::string> gaps_beside_stubs(const Target& target) {
   std::vector<std::string> all = target.not_checked;
-  if (target.java)
-    std::ranges::move(doubts_about_classes(target.program, *target.java, {}),
+  if (java_of(target))
+    std::ranges::move(doubts_about_classes(target.program, *java_of(target), {}),
                       std::back_inserter(all));
   return all;
 }

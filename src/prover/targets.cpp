@@ -13,7 +13,7 @@ constexpr int kMostLowerings = 4;
 
 /// Returns why a proof of the program would not cover its method. The search gives the same reasons against *safe*.
 std::optional<std::string> gap_of(const programs::Target& target) {
-  if (!target.java) return "it is not Java";
+  if (!java_of(target)) return "it is not Java";
   if (!target.not_checked.empty()) return target.not_checked.front();
   if (const auto missing = target.front_end()->missing_inputs(); !missing.empty())
     return missing.front();
@@ -32,13 +32,13 @@ TargetProof prove(const programs::TargetList& list, std::size_t method, const Li
     const auto has_more_code = [&](const std::set<syntax::ExprId>& ends) {
       need.ends = ends;
       return supply.may_grow() && std::ranges::any_of(ends, [&](syntax::ExprId end) {
-               return target->deferred.contains(end);
+               return deferred_in(*target).contains(end);
              });
     };
     if (auto gap = gap_of(*target))
       proof = {std::move(gap)};
     else if (!limits.budget.is_over())
-      proof = prove(target->program, &*target->java, limits, has_more_code);
+      proof = prove(target->program, &*java_of(*target), limits, has_more_code);
     return need;
   });
   if (limits.budget.is_over()) return {{kBudgetIsOver}};

@@ -39,8 +39,8 @@ std::vector<std::vector<bool>> fields_of_runtime(const Program& program,
 }  // namespace
 
 IsFixed fixed_fields(const programs::Target& target) {
-  if (!target.java) return {};
-  return [fixed = fields_of_runtime(target.program, *target.java)](ClassId of, FieldSlot f) {
+  if (!java_of(target)) return {};
+  return [fixed = fields_of_runtime(target.program, *java_of(target))](ClassId of, FieldSlot f) {
     return f.index() < fixed[of.index()].size() && fixed[of.index()][f.index()];
   };
 }

@@ -121,7 +121,7 @@ class Sampler {
         end && wish_.other != nullptr ? outcome_of(*wish_.other, input, source) : end;
     if (!other) return;
     const bool is_whole = has_only_values(input);
-    const auto& unknown = task_.target.java->unknown;
+    const auto& unknown = java_of(task_.target)->unknown;
     const auto functions = std::ranges::count_if(
         unknown, [](const auto& u) { return is_math_function(u.owner, u.method); });
     const bool ends =
@@ -171,7 +171,7 @@ class Sampler {
   }
 
   [[nodiscard]] bool has_only_values(const InputHeap& input) const {
-    const lower::JavaNames& names = *task_.target.java;
+    const lower::JavaNames& names = *java_of(task_.target);
     const auto type = classfile::parse_method_descriptor(names.entry_descriptor);
     if (!names.left_by_earlier_calls.empty() || type->parameters.size() != input.arguments.size())
       return false;

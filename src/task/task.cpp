@@ -66,8 +66,8 @@ Result<Task, std::string> task_of(const programs::Target& target, const Settings
   all.forces_closed_rounds = target.purpose == programs::Purpose::judge;
   Task task{target, settings, std::move(all),
             deadline_of(settings.budget.timeout_seconds, Clock::now() - target.took)};
-  // The names of a Java input need one field for each choice.
-  if (target.java) task.settings.shares_choices = false;
+  // The names of a translated input need one field for each choice.
+  if (target.origin.language != nullptr) task.settings.shares_choices = false;
   if (settings.invariant == Invariant::run || settings.invariant == Invariant::guard) return task;
   if (settings.invariant == Invariant::unfold) return with_unfolding(std::move(task));
   // The search lets all references alias.

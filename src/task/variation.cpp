@@ -13,7 +13,7 @@ using semantics::InputValue;
 using semantics::ObjectIndex;
 
 Variation::Variation(const Task& task)
-    : task_(task), program_(task.program()), view_(program_, *task.target.java) {
+    : task_(task), program_(task.program()), view_(program_, *java_of(task.target)) {
   std::set<std::int64_t> integers, decimals;
   for (std::size_t at = 0; at < program_.exprs.size(); ++at) {
     const auto* whole = std::get_if<syntax::Integer>(&program_.exprs[at].node);

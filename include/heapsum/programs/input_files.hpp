@@ -17,11 +17,6 @@ struct InputFiles {
 
 InputFiles input_files(const Wanted& wanted);
 
-/// Returns the name of a file's copy, where `root` stands for / and the working directory is the copy of the original one.
-std::string in_copy(const std::string& name, const std::string& root);
-/// The same for a program, with InputFiles::class_path.
-Wanted in_copy(Wanted wanted, const std::string& class_path, const std::string& root);
-
 /// Describes the JDK that the program is read with. Empty if the program is not Java.
 std::string jdk_of(const Wanted& wanted);
 

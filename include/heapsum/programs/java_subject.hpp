@@ -14,7 +14,7 @@
 #include <heapsum/lower/demand.hpp>
 #include <heapsum/lower/lower.hpp>
 #include <heapsum/programs/contract_facts.hpp>
-#include <heapsum/programs/wanted.hpp>
+#include <heapsum/projects/java_options.hpp>
 
 namespace heapsum::programs {
 

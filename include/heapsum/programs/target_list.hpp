@@ -41,6 +41,10 @@ struct TargetList {
 Result<TargetList, std::string> list_targets(const Wanted& wanted, const std::string& of_class,
                                              double timeout_seconds);
 
+/// The same for a Javalite program that is no file: `wanted.program` is what messages call it.
+Result<TargetList, std::string> list_targets_of_text(std::string text, const Wanted& wanted,
+                                                     const std::string& of_class);
+
 /// Makes all targets of the list within so many seconds, and refuses options that apply to none of them.
 /// With `instructions`, Java is lowered only so far (lower/demand.hpp), unless such options need all code.
 Result<Targets, std::string> all_targets(const TargetList& list, const Wanted& wanted,

@@ -261,8 +261,6 @@ const Defect* defect_of(const CheckFindings& findings, const Property& property)
 std::string shown(const CheckFindings& findings, const PlaceInSource& where);
 /// The same with the path of its source, if that is among these.
 std::string shown(const std::map<std::string, SourceFile>& sources, const PlaceInSource& where);
-/// The input on one line: what is not null, false or 0 and what points to the same object.
-std::string in_one_line(const HeapLiteral& heap);
 
 struct CheckStyle {
   bool color = false;

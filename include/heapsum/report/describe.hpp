@@ -3,8 +3,9 @@
 #pragma once
 
 #include <functional>
+#include <map>
+#include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -13,7 +14,6 @@
 #include <heapsum/guard/formula.hpp>
 #include <heapsum/report/findings.hpp>
 #include <heapsum/report/front_end.hpp>
-#include <heapsum/report/java_view.hpp>
 #include <heapsum/semantics/config.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 
@@ -22,21 +22,14 @@ namespace heapsum::report {
 PlaceInSource describe(const FrontEnd& source, syntax::ExprId where);
 PlaceInSource located(const syntax::Program& program, syntax::ExprId at,
                       FrontEnd::Expression shown);
-/// The same for a program of any language, by the spelling of its names. The core build lacks this.
-PlaceInSource describe(const syntax::Program& program, syntax::ExprId where);
 
 /// The places of a program, each described once, however many paths come through it.
 class DescribedPlaces {
  public:
   explicit DescribedPlaces(std::shared_ptr<const FrontEnd> source) : source_(std::move(source)) {}
-  /// For the commands that know Java. The program and its names must outlive them. `libraries`: as JavaView takes them.
-  DescribedPlaces(const syntax::Program& program, const std::optional<lower::JavaNames>& names,
-                  std::set<std::string> libraries = {});
 
   [[nodiscard]] const syntax::Program& program() const { return source_->program(); }
   [[nodiscard]] const FrontEnd& source() const { return *source_; }
-  /// Null unless they were made with the names of a Java program.
-  [[nodiscard]] const JavaView* java() const { return java_; }
   /// "C.m"
   [[nodiscard]] std::string entry() const;
   const PlaceInSource& operator[](syntax::ExprId where);
@@ -56,7 +49,6 @@ class DescribedPlaces {
   Described& described(syntax::ExprId where);
 
   std::shared_ptr<const FrontEnd> source_;
-  const JavaView* java_ = nullptr;
   std::unordered_map<syntax::ExprId, Described> described_{};
 };
 
@@ -91,6 +83,8 @@ std::vector<std::string> changes(const DescribedPlaces& places, const guard::Ter
 HeapLiteral describe(const syntax::Program& program, const semantics::InputHeap& input);
 /// The same, with its Java form if the program is Java.
 HeapLiteral describe(const DescribedPlaces& places, const semantics::InputHeap& input);
+/// The input on one line: what is not null, false or 0 and what points to the same object.
+std::string in_one_line(const HeapLiteral& heap);
 /// Names to classes and fields; the error names what the program does not have or has otherwise.
 Result<semantics::InputHeap, std::string> resolve(const syntax::Program& program,
                                                   const HeapLiteral& literal);

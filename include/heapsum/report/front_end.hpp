@@ -92,6 +92,9 @@ class FrontEnd {
   [[nodiscard]] virtual std::string advice_on_inputs() const { return {}; }
   /// Returns the generated parts that an unfolded invariant may pass over.
   [[nodiscard]] virtual syntax::Roles roles() const;
+  /// Returns a line for each place where the translation ends paths.
+  [[nodiscard]] virtual std::vector<std::string> unsupported_code() const { return {}; }
+  [[nodiscard]] virtual bool prints() const { return false; }
   /// Returns what a concrete run has printed.
   [[nodiscard]] virtual Output output_of(const semantics::Config&) const { return {}; }
 

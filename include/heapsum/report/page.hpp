@@ -16,11 +16,10 @@
 #include <memory>
 #include <ostream>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include <heapsum/report/check.hpp>
 #include <heapsum/report/comparison.hpp>
-#include <heapsum/report/probability.hpp>
 #include <heapsum/report/writers.hpp>
 
 namespace heapsum::report {
@@ -28,11 +27,6 @@ namespace heapsum::report {
 /// A file that is shown. Places name it `at`; empty: they name no file.
 struct PageSource {
   std::string name, at, text;
-};
-
-/// Code to copy.
-struct PageTest {
-  std::string file, text;
 };
 
 /// What a page shows of a path beside its findings.
@@ -69,9 +63,9 @@ class Page {
 
   /// The page outlives the writer, and is written by one at a time.
   std::unique_ptr<PathsOnPage> paths();
-  void add(const CheckFindings& findings, const std::vector<PageTest>& tests);
   void add(const Comparison& comparison);
-  void add(const Probabilities& found, Decimals decimals);
+  /// Adds a part that a script of the page reads by this name.
+  void add_json(std::string_view name, const std::string& text);
   /// Nothing is added after it.
   void end();
 

@@ -4,15 +4,17 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/options/options.hpp>
+#include <heapsum/arguments/commands.hpp>
+#include <heapsum/cli/command.hpp>
 
 #include "simulation.hpp"
 
 int main(int argc, char** argv) {
   using namespace heapsum;
   constexpr double kGrain = 50e-6, kHour = 3600;
-  const options::Invocation invocation = options::read(argc, argv);
-  const auto* run = std::get_if<options::Run>(&invocation.command);
+  const cli::Invocation invocation =
+      cli::read_invocation(argc, argv, {{cli::run_command(options::add_source)}, {}, {""}});
+  const auto* run = cli::options_of<options::Run>(*invocation.command);
   if (run == nullptr) return 1;
   const auto refuse = [](const std::string& why) {
     fmt::print(stderr, "{}", why);

@@ -19,7 +19,7 @@ inline closure::Evidence searched_with(Labels labels, const std::string& file,
                                        const std::string& owner) {
   programs::Wanted wanted;
   wanted.program = file;
-  wanted.has_lawful_elements = true;
+  java_options(wanted).has_lawful_elements = true;
   const auto project = programs::Project::open(wanted).value();
   const blame::Labeller labeller(
       project->class_path(), [&](const std::string&) { return file; }, "");

@@ -58,7 +58,7 @@ class LoweredMethod {
  public:
   LoweredMethod(classfile::ClassPath& classes, lower::Lowered lowered)
       : names_(lowered.names),
-        target_{.program = std::move(lowered.program), .java = std::move(lowered.names)},
+        target_(target_of(std::move(lowered))),
         doubts_(fmt::to_string(fmt::join(target_.front_end()->missing_inputs(), "\n"))) {
     for (const auto& [written, name] : names_.classes)
       if (const auto file = classes.find(name); file && file.value() != nullptr)

@@ -209,7 +209,7 @@ TEST(Held, FactsAreTrueWheneverOtherCodeRuns) {
   const auto all = programs::targets_of(wanted, "", 0);
   ASSERT_TRUE(all) << all.error();
   nlohmann::json kept;
-  for (const auto& fact : all.value().methods.at(0).java.value().grounds.proved)
+  for (const auto& fact : java_of(all.value().methods.at(0)).value().grounds.proved)
     if (fact.predicate == "invariant") kept[fact.of].push_back(fact.condition);
   EXPECT_GE(kept.flatten().size(), 8U * kClasses);
   const ToolRun run =

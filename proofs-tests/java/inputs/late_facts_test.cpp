@@ -19,7 +19,7 @@ using Outcomes = std::set<semantics::OutcomeKind>;
 Outcomes outcomes_of_all_methods(const std::string& classes, double timeout_seconds) {
   programs::Wanted what;
   what.program = classes;
-  what.all_classes = true;
+  java_options(what).all_classes = true;
   const auto project = programs::Project::open(what, "", timeout_seconds).value();
   Outcomes all;
   for (const programs::Entry& entry : project->declared("SortedList").methods) {

@@ -25,7 +25,7 @@ using Paths = std::vector<std::string>;
 programs::Wanted wanted(const std::string& program) {
   programs::Wanted what;
   what.program = program;
-  what.all_classes = true;
+  java_options(what).all_classes = true;
   return what;
 }
 
@@ -111,7 +111,7 @@ TEST(PrintedPatches, HaveThePathsOfTheJdkMethodsUnderTheirInvariants) {
     programs::Wanted what = wanted(s[0]);
     what.entry = s[1];
     what.assumed = {s[2]};
-    what.class_path = patches.path();
+    java_options(what).class_path = patches.path();
     const auto java = programs::read(what, 0);
     ASSERT_TRUE(java.ok()) << java.error();
     EXPECT_GT(expect_same_paths(java.value()), 1U) << s[0];

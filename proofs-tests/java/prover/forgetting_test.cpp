@@ -21,7 +21,7 @@ TEST(ProverForgets, EnoughToLeaveEachFailingAssertionOpen) {
   ASSERT_EQ(failed.exit_code, 0) << failed.err;
   programs::Wanted wanted;
   wanted.program = "Forgetting";
-  wanted.class_path = classes.path();
+  java_options(wanted).class_path = classes.path();
   wanted.purpose = programs::Purpose::judge;
   const auto list = programs::list_targets(wanted, "", 0);
   ASSERT_TRUE(list) << list.error();

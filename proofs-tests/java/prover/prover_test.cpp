@@ -26,7 +26,7 @@ using Proofs = std::map<std::string, prover::Proof>;
 Proofs proofs_of(const ScratchFolder& classes, const std::string& name) {
   programs::Wanted wanted;
   wanted.program = name;
-  wanted.class_path = classes.path();
+  java_options(wanted).class_path = classes.path();
   wanted.purpose = programs::Purpose::judge;
   const auto list = programs::list_targets(wanted, "", 0);
   EXPECT_TRUE(list) << list.error();

@@ -187,7 +187,7 @@ class Confirmer {
   void add_kept_facts(report::Defect& d, const Site& site, const semantics::InputHeap& input,
                       const Config& path) {
     d.kept.needs_inner_fields = needs_inner_fields(program_, input, path.steps + kMoreSteps);
-    if (site.kind == OutcomeKind::null_dereference && task_.target.java) {
+    if (site.kind == OutcomeKind::null_dereference && java_of(task_.target)) {
       const auto is_refused = [&](const semantics::InputHeap& one) {
         return dereferences_null_element(program_, one, path.steps + kMoreSteps);
       };
@@ -437,14 +437,14 @@ class Confirmer {
 
   /// Of a clause in Java a method says what it is, not its parts.
   [[nodiscard]] bool has_values(const Site& site) const {
-    return !task_.target.java || site.kind == semantics::OutcomeKind::frame;
+    return !java_of(task_.target) || site.kind == semantics::OutcomeKind::frame;
   }
 
   /// A model may leave known values to the JDK's own code, which no symbolic path has asked for.
   void note_deferred(const semantics::InputHeap& input, std::uint64_t most_steps) {
-    if (task_.target.deferred.empty()) return;
+    if (deferred_in(task_.target).empty()) return;
     explore::run_concretely(program_, input, most_steps, [&](const Config& end) {
-      if (task_.target.deferred.contains(end.outcome().where))
+      if (deferred_in(task_.target).contains(end.outcome().where))
         all_.deferred.insert(end.outcome().where);
     });
   }
@@ -471,7 +471,7 @@ class Confirmer {
       d.unconfirmed =
           "the contracts of callees admit it, but their code does not: " + d.unconfirmed;
     else if (has_values(site))
-      d.values = values_at({code, task_.target.java}, same.value(), site, most_steps);
+      d.values = values_at({code, java_of(task_.target)}, same.value(), site, most_steps);
   }
 
   jvm::Ending replay_in_java(report::Defect& d, const Site& site) {
@@ -479,7 +479,7 @@ class Confirmer {
     const bool never_ends =
         d.kept.breakage && d.kept.breakage->how == report::Breakage::How::never_ends;
     const auto at_most = d.is_endless_loop() || never_ends ? kForEndlessLoop : java_.at_most;
-    jvm::Ending end = java_.machine->run(d.scenario, *task_.target.java, at_most, java_.patience);
+    jvm::Ending end = java_.machine->run(d.scenario, *java_of(task_.target), at_most, java_.patience);
     d.refused = end.refused;
     has_moved_keys_ = end.has_moved_keys;
     has_hung_ = end.kind == jvm::Ending::Kind::timed_out;

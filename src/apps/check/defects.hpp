@@ -34,7 +34,7 @@ enum class Recursions : std::uint8_t { left, tried };
 struct Explored {
   const task::Task& task;
   task::Desk& desk;
-  report::DescribedPlaces& places;
+  report::NamedPlaces& places;
   const Ledger& ledger;
   const KeptPaths& kept;
   const std::set<semantics::OutcomeKind>& ignored;

@@ -37,7 +37,7 @@ class Ledger {
   enum class Calls : std::uint8_t { into_libraries, all };
 
   /// `java` is null for Javalite.
-  Ledger(task::Desk& desk, report::DescribedPlaces& places, const programs::Target& target,
+  Ledger(task::Desk& desk, report::NamedPlaces& places, const programs::Target& target,
          Calls calls)
       : program_(places.program()),
         target_(target),
@@ -90,7 +90,7 @@ class Ledger {
   const syntax::Program& program_;
   const programs::Target& target_;
   task::Desk& desk_;
-  report::DescribedPlaces& places_;
+  report::NamedPlaces& places_;
   const Calls calls_;
   Assertions assertions_;
   TakenBranches taken_{program_};

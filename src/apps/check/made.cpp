@@ -57,8 +57,8 @@ class Makers {
                            const std::vector<java::KeptInvariant>& kept) {
         wanted.push_back(std::move(defects));
         for (std::size_t n = 0; n < levels_; ++n)
-          wishes.push_back({.owner = t.java->entry_owner,
-                            .method = t.java->entry_method + t.java->entry_descriptor,
+          wishes.push_back({.owner = java_of(t)->entry_owner,
+                            .method = java_of(t)->entry_method + java_of(t)->entry_descriptor,
                             .calls = n,
                             .kept = kept});
       };
@@ -110,8 +110,8 @@ class Makers {
   static std::vector<Defect*> defects_of(const programs::Target& t,
                                          report::CheckFindings& findings) {
     std::vector<Defect*> all;
-    const std::string entry = report::DescribedPlaces(t.program, t.java).entry();
-    const bool has_object = !t.java->entry_is_static || t.java->entry_method == "<init>";
+    const std::string entry = report::NamedPlaces(t.program, java_of(t)).entry();
+    const bool has_object = !java_of(t)->entry_is_static || java_of(t)->entry_method == "<init>";
     for (Defect& d : findings.defects)
       if (d.entry == entry && (has_object || d.label == Label::unreached_state)) all.push_back(&d);
     return all;

@@ -43,7 +43,7 @@ class MethodRun {
         beyond_(beyond),
         reporter_(reporter),
         desk_(task),
-        places_(std::in_place, program_, task.target.java, libraries()),
+        places_(std::in_place, program_, java_of(task.target), libraries()),
         ledger_(desk_, *places_, task.target,
                 beyond.excuses_by_label ? Ledger::Calls::all : Ledger::Calls::into_libraries) {}
 
@@ -60,7 +60,7 @@ class MethodRun {
   std::set<std::string> libraries() const {
     std::set<std::string> all = java_.libraries;
     if (java_.hunt == nullptr || !java_.hunt->is_library) return all;
-    for (const auto& [lowered, name] : task_.target.java->classes)
+    for (const auto& [lowered, name] : java_of(task_.target)->classes)
       if (!classfile::is_of_the_runtime(name) && java_.hunt->is_library(name)) all.insert(name);
     return all;
   }
@@ -68,12 +68,12 @@ class MethodRun {
   /// A linked program grows. The new places take the address of the old, which the ledger has.
   void update_places() {
     if (std::exchange(described_, program_.exprs.size()) != program_.exprs.size())
-      places_.emplace(program_, task_.target.java, libraries());
+      places_.emplace(program_, java_of(task_.target), libraries());
   }
 
   bool reaches_deferred() const {
     return std::ranges::any_of(checked_.unsupported, [&](syntax::ExprId at) {
-      return task_.target.deferred.contains(at);
+      return deferred_in(task_.target).contains(at);
     });
   }
 
@@ -273,7 +273,7 @@ class MethodRun {
   const Beyond beyond_;
   task::Reporter& reporter_;
   task::Desk desk_;
-  std::optional<report::DescribedPlaces> places_;
+  std::optional<report::NamedPlaces> places_;
   std::size_t described_ = program_.exprs.size();  // expressions that places_ knows
   Ledger ledger_;
   KeptPaths kept_{task_};

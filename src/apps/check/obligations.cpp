@@ -62,8 +62,8 @@ std::optional<verdict::Obligation> instruction_of(const report::Defect& defect) 
 std::vector<std::optional<verdict::Obligation>> instructions_of(
     const std::vector<prover::Obligation>& open, const programs::Target& target) {
   std::vector<std::optional<verdict::Obligation>> all(open.size());
-  if (open.empty() || !target.java) return all;
-  const lower::JavaNames& names = *target.java;
+  if (open.empty() || !java_of(target)) return all;
+  const lower::JavaNames& names = *java_of(target);
   const auto frames = frames_in(target.program, names);
   for (std::size_t n = 0; n < open.size(); ++n)
     if (const auto frame = frames.find(open[n].where);

@@ -56,7 +56,7 @@ std::vector<ExprId> parts(const syntax::Program& program, ExprId condition) {
 /// What expressions come to: the value that is handed to the continuation that they were evaluated under.
 class Watch {
  public:
-  Watch(const report::DescribedPlaces& places, std::vector<ExprId> parts)
+  Watch(const report::NamedPlaces& places, std::vector<ExprId> parts)
       : places_(places), parts_(std::move(parts)) {}
 
   void see(const guard::Terms& terms, const Config& c) {
@@ -86,7 +86,7 @@ class Watch {
   }
 
  private:
-  const report::DescribedPlaces& places_;
+  const report::NamedPlaces& places_;
   std::vector<ExprId> parts_;
   std::map<std::size_t, ExprId> open_{};  // by the depth of the continuation
   std::map<ExprId, std::string> texts_{};
@@ -94,7 +94,7 @@ class Watch {
 
 }  // namespace
 
-std::vector<std::string> values_at(const report::DescribedPlaces& places,
+std::vector<std::string> values_at(const report::NamedPlaces& places,
                                    const semantics::InputHeap& input, const Site& site,
                                    std::uint64_t most_steps) {
   const syntax::Program& program = places.program();

@@ -14,7 +14,7 @@
 namespace heapsum::check {
 
 /// One line each, of a run from the input that ends at the site. None where the site is no clause.
-std::vector<std::string> values_at(const report::DescribedPlaces& places,
+std::vector<std::string> values_at(const report::NamedPlaces& places,
                                    const semantics::InputHeap& input, const Site& site,
                                    std::uint64_t most_steps);
 

@@ -41,7 +41,7 @@ class Reading {
     const bool returned = ended_.outcome().kind == semantics::OutcomeKind::returned;
     if (!returned) {
       made_.facts.clear();
-    } else if (!target_.java->entry_descriptor.ends_with(")V")) {
+    } else if (!java_of(target_)->entry_descriptor.ends_with(")V")) {
       result();
     }
     return std::move(made_);

@@ -83,7 +83,7 @@ Words::Words(const programs::Target& target, const guard::Terms& terms, const se
 
 std::string Words::field(syntax::ClassId of, syntax::FieldSlot slot) const {
   if (syntax::is_array(program_, of)) return {};
-  const lower::FieldOrigin member = lower::origin_of(program_, *target_.java, of, slot);
+  const lower::FieldOrigin member = lower::origin_of(program_, *java_of(target_), of, slot);
   if (member.name.empty() || member.role == lower::FieldOrigin::Role::stands_for ||
       is_of_runtime(member.owner) || !is_identifier(member.name))
     return {};
@@ -229,7 +229,7 @@ Sayable Words::fresh(const semantics::InputReference& r, std::uint32_t value, bo
 }
 
 Sayable Words::of_class(const Sayable& object, syntax::ClassId of, bool holds) const {
-  const auto [role, internal] = lower::origin_of(program_, *target_.java, of);
+  const auto [role, internal] = lower::origin_of(program_, *java_of(target_), of);
   if (!object || role != lower::ClassOrigin::Role::declared || is_of_runtime(internal)) return {};
   const Expression type = name("\\type(" + in_source(internal) + ")");
   const Expression asked{"\\typeof(" + object->text + ")", Level::primary, object->reads, 1};

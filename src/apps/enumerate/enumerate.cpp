@@ -113,7 +113,7 @@ EnumerationTail enumerated(const programs::Target& target, const Settings& setti
   const std::size_t given = semantics::given_inputs(task.program());
   EnumerationTail tail;
   std::uint64_t number = 0;
-  const report::DescribedPlaces places(task.program(), target.java);
+  const report::NamedPlaces places(task.program(), java_of(target));
   const auto on_structure = [&](const semantics::Heap& found) {
     ++tail.by_objects[found.input_count() - given];
     if (settings.shown && number >= *settings.shown) return;

@@ -30,7 +30,7 @@ class Exploration {
         desk_(task),
         terms_(desk_.terms()),
         programs_(pair),
-        places_(task.program(), task.target.java),
+        places_(task.program(), java_of(task.target)),
         schema_(pair, places_.java(), context.settings),
         before_(programs_[Side::before], kPolicy, task.bounds, terms_, desk_.solver()),
         after_(programs_[Side::after], kPolicy, task.bounds, terms_, desk_.solver()) {}
@@ -309,7 +309,7 @@ class Exploration {
   task::Desk desk_;
   guard::Terms& terms_;
   Programs programs_;
-  report::DescribedPlaces places_;
+  report::NamedPlaces places_;
   Schema schema_;
   semantics::Machine before_, after_;
   Attempt found_{};

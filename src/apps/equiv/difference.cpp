@@ -139,7 +139,7 @@ class Replay {
   }
 
   [[nodiscard]] std::optional<Mismatch> printed_mismatch() const {
-    const auto& printing = pair_.before.printing;
+    const auto& printing = java_origin(pair_.before).printing;
     if (!printing || at_.settings.compared == Compared::result) return {};
     const jvm::Printed was = jvm::printed(*at_.places.java(), ends_.at(Side::before));
     const jvm::Printed now = jvm::printed(*at_.places.java(), ends_.at(Side::after));
@@ -299,7 +299,7 @@ jvm::Ending Jvms::run_on(jvm::Machine& machine, const std::string& path, const s
 }
 
 const lower::JavaNames& names_of(const Pair& pair, Side side) {
-  return side == Side::before ? *pair.before.java : pair.java->after;
+  return side == Side::before ? *java_of(pair.before) : pair.java->after;
 }
 
 jvm::Observed observed_state(const Pair& pair, const Settings& settings) {

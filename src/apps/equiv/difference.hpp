@@ -40,7 +40,7 @@ struct Workplace {
   const Programs& programs;
   const Settings& settings;
   task::Desk& desk;
-  report::DescribedPlaces& places;
+  report::NamedPlaces& places;
   Schema& schema;
   Jvms* jvms;  // null: there are none
 };

@@ -43,18 +43,18 @@ bool has_changed(const fs::path& old, const fs::path& now) {
 
 /// Puts the old state of each entry that has changed before the class path. For built classes, that is their old sources.
 std::string old_class_path(const programs::Wanted& now, const Trees& trees) {
-  if (now.class_path.empty())  // only a single source is compiled against the working directory
+  if (java_options(now).class_path.empty())  // only a single source is compiled against the working directory
     return has_extension(now.program, ".java") ? trees.old_path(".").value_or("") : "";
   std::vector<std::string> parts;
   for (const std::string& entry :
-       classfile::class_path_entries(now.class_path, classfile::ManifestFolders::near_jar)) {
+       classfile::class_path_entries(java_options(now).class_path, classfile::ManifestFolders::near_jar)) {
     std::vector<std::string> origins = programs::sources_behind(entry);
     origins.push_back(entry);
     for (const std::string& origin : origins)
       if (const auto old = trees.old_path(origin); old && has_changed(*old, origin))
         parts.push_back(*old);
   }
-  parts.push_back(now.class_path);
+  parts.push_back(java_options(now).class_path);
   return fmt::format("{}", fmt::join(parts, ":"));
 }
 
@@ -129,7 +129,7 @@ struct VersionFiles {
 
 void share_version(cluster::Job& job, const std::string& name, const programs::Wanted& version) {
   job.share(name,
-            cluster::encoded(VersionFiles{version.program, version.class_path, version.more}));
+            cluster::encoded(VersionFiles{version.program, java_options(version).class_path, version.more}));
   job.share(programs::input_files(version).files);
 }
 
@@ -145,7 +145,7 @@ Sources with_versions(Sources given, const programs::Wanted& old, const programs
   given.before = old;
   given.after = now.program;
   given.after_more = now.more;
-  given.after_class_path = now.class_path;
+  given.after_class_path = java_options(now).class_path;
   return given;
 }
 
@@ -168,7 +168,7 @@ Result<Checkout, std::string> checked_out(const Sources& given, cluster::Job* jo
   if (!trees) return Failure{trees.error()};
   const auto now = programs::with_build_sources(given.before);
   if (!now) return Failure{now.error()};
-  if (std::string wrong = hole_in(whole, now.value().class_path, trees.value()); !wrong.empty())
+  if (std::string wrong = hole_in(whole, java_options(now.value()).class_path, trees.value()); !wrong.empty())
     return Failure{std::move(wrong)};
   programs::Wanted copy = now.value();
   copy.program = old_target(whole, trees.value());
@@ -176,7 +176,7 @@ Result<Checkout, std::string> checked_out(const Sources& given, cluster::Job* jo
   if (!fs::exists(copy.program, failed))
     return Failure{
         fmt::format("{}: error: the revision {} does not have it\n", path, given.revision)};
-  copy.class_path = old_class_path(now.value(), trees.value());
+  java_options(copy).class_path = old_class_path(now.value(), trees.value());
   const auto old = programs::with_build_sources(copy);
   if (!old) return Failure{old.error()};
   if (std::string wrong = unread_change(whole, old.value(), now.value(), trees.value());

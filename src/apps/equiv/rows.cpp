@@ -306,7 +306,7 @@ class Comparer : public Comparisons {
     row.is_for_callers &= attempt.is_for_callers;
     if (!pair->java) return;
     row.unbuilt.insert(pair->java->unbuilt.begin(), pair->java->unbuilt.end());
-    add_grounds(row, *pair->before.java);
+    add_grounds(row, *java_of(pair->before));
     if (attempt.is_by_contents && may_invalidate_iterators(pair->before))
       row.grounds.trusted.try_emplace(assumptions::Trust::no_open_iterators);
     for (const auto& [at, block] : pair->java->probes) row.reachable.insert(block);
@@ -315,7 +315,7 @@ class Comparer : public Comparisons {
 
   /// Collections are compared by their contents, and not by the count of changes that their iterators check.
   static bool may_invalidate_iterators(const programs::Target& target) {
-    return target.java->grounds.trusted.contains(assumptions::Trust::jdk_objects) &&
+    return java_of(target)->grounds.trusted.contains(assumptions::Trust::jdk_objects) &&
            std::ranges::any_of(target.program.exprs, [](const syntax::Expr& e) {
              const auto* write = std::get_if<syntax::WriteField>(&e.node);
              return write != nullptr && write->field.starts_with("modCount");

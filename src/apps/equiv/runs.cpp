@@ -235,7 +235,7 @@ void Runs::record_call(const Config& c, Sofar so_far, const OnEnd& on_end) {
 void Runs::ended(const Config& c, Sofar so_far, const OnEnd& on_end) {
   const semantics::Outcome& outcome = c.outcome();
   if (outcome.kind == OutcomeKind::unsupported &&
-      programs_.pair().before.deferred.contains(outcome.where))
+      deferred_in(programs_.pair().before).contains(outcome.where))
     left_.deferred.insert(outcome.where);
   if (!left_.deferred.empty() && ++ends_since_deferred_ > kEndsBeforeLowering) is_enough_ = true;
   if (outcome.kind == OutcomeKind::unsupported) return record_call(c, std::move(so_far), on_end);

@@ -86,7 +86,7 @@ struct Pair {
   }
 };
 
-inline const lower::Deferred& deferred_in(const Pair& pair) { return pair.before.deferred; }
+inline const lower::Deferred& deferred_in(const Pair& pair) { return deferred_in(pair.before); }
 
 /// The part that the fields of JavaPair::reconstructed have in a difference, by their classes.
 struct PrivateState {

@@ -260,7 +260,7 @@ Result<explore::PartDomain, std::string> domain_of(const task::Task& task,
 
 std::vector<std::string> unnamed_stubs(const task::Task& task, const Settings& settings) {
   std::vector<std::string> all;
-  const auto& java = task.target.java;
+  const auto& java = java_of(task.target);
   if (!java) return all;
   const explore::Domain shapes = shapes_of(task, settings);
   for (const ClassId c : Inputs(task, settings, shapes).admitted()) {

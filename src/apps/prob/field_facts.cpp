@@ -11,7 +11,7 @@ namespace heapsum::prob {
 namespace {
 
 std::optional<syntax::ExprId> assumption_of(const programs::Target& target) {
-  return target.java ? target.java->facts_of_whole_input : std::nullopt;
+  return java_of(target) ? java_of(target)->facts_of_whole_input : std::nullopt;
 }
 
 /// True if little work decides the assumptions for all inputs, and some input satisfies them.

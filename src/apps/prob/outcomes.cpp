@@ -73,7 +73,7 @@ report::LikelyOutcome described(const programs::Target& target, const OutcomeSum
   report::LikelyOutcome made{
       .kind = o.key.kind, .value = o.key.value, .inputs = o.inputs, .paths = o.paths};
   // A void method of Java returns true in Javalite.
-  if (target.java && target.java->entry_descriptor.ends_with(")V")) made.value.clear();
+  if (java_of(target) && java_of(target)->entry_descriptor.ends_with(")V")) made.value.clear();
   if (o.key.kind == OutcomeKind::returned) return made;
   made.where = report::describe(program, o.key.where);
   if (o.key.kind == OutcomeKind::exception) made.exception = program[o.key.exception].name;

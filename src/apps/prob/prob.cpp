@@ -282,7 +282,7 @@ Result<Probabilities, std::string> probabilities(const programs::Target& target,
   auto asked = Inquiry::of(target, settings);
   if (!asked) return Failure{asked.error()};
   const Inquiry& inquiry = asked.value();
-  if (settings.places == Places::labels && target.java) return Failure{labels_of_java()};
+  if (settings.places == Places::labels && java_of(target)) return Failure{labels_of_java()};
   const PlaceList list(inquiry.program(), settings.places, source_lines(inquiry.task));
   explore::PartDomain within = inquiry.domain;
   within.watched = list.watched();

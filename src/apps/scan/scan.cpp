@@ -143,7 +143,7 @@ class Scan {
 
   void add_states(const programs::Project& project, const Group& group) {
     if (!settings_.methods.empty() || settings_.passes == Passes::concrete ||
-        wants_only_laws(settings_) || group.classes || !project.wanted().unknown.empty() ||
+        wants_only_laws(settings_) || group.classes || !java_options(project.wanted()).unknown.empty() ||
         !pass::kStates.runs())
       return;
     LinkedClasses linked = search_states(project, group, collection_, hunter_.last_attempt());

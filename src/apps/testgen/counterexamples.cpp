@@ -23,7 +23,7 @@ constexpr std::uint64_t kStepsOfCounterexample = 2'000'000;
 /// Overloaded methods have one name.
 bool is_entry_of(const report::Defect& d, const programs::Target& target) {
   return target.front_end()->entry() == d.entry &&
-         (!target.java || d.scenario.call.method.descriptor == target.java->entry_descriptor);
+         (!java_of(target) || d.scenario.call.method.descriptor == java_of(target)->entry_descriptor);
 }
 
 MethodTests tests_of_defects_in(const programs::Target& target,

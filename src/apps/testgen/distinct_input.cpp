@@ -21,7 +21,7 @@ class Separation {
  public:
   Separation(const task::Task& task, task::Desk& desk, semantics::Config path)
       : task_(task), program_(task.program()), desk_(desk), c_(std::move(path)) {
-    if (task.target.java) java_.emplace(program_, *task.target.java);
+    if (java_of(task.target)) java_.emplace(program_, *java_of(task.target));
   }
 
   std::optional<semantics::InputHeap> input(Distinct wanted) && {
@@ -45,7 +45,7 @@ class Separation {
     if (syntax::is_array(program_, of) || c.is_stream || c.built_in || c.is_made()) return false;
     if (!java_) return true;
     if (java_->is_result_list(of)) return false;
-    const lower::JavaNames& names = *task_.target.java;
+    const lower::JavaNames& names = *java_of(task_.target);
     const auto is_own = [&](syntax::ClassId above) {
       const auto at = names.classes.find(program_[above].name);
       if (at == names.classes.end()) return above != of;
@@ -59,7 +59,7 @@ class Separation {
   /// A path that does not use a reference has not matched its type arguments with those of the class. It keeps its null.
   [[nodiscard]] bool may_break_type_arguments(syntax::ClassId of) const {
     return java_ && std::ranges::any_of(program_[of].is_a, [&](syntax::ClassId above) {
-             const auto& names = task_.target.java->classes;
+             const auto& names = java_of(task_.target)->classes;
              const auto at = names.find(program_[above].name);
              return above != of && at != names.end() && at->second != classfile::kObject;
            });

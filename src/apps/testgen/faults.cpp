@@ -46,7 +46,7 @@ bool throws_too(const calls::Sequence& sequence, std::size_t call,
 
 /// The input may have a null that the path does not need, so one counts only if the failing operand can come from it.
 Fault Faults::of(const programs::Target& target, const Test& test) const {
-  const report::JavaView view(target.program, target.java.value());
+  const report::JavaView view(target.program, java_of(target).value());
   report::Defect defect{};
   explore::run_concretely(target.program, test.input, kMostStepsOfFault,
                           [&](const semantics::Config& end) {

@@ -42,10 +42,10 @@ struct Candidate {
 /// Returns the bodies of the methods that iterate over a larger Set.of or Map.of.
 std::vector<syntax::ExprId> iterators_in_drawn_order(const programs::Target& target) {
   std::vector<syntax::ExprId> all;
-  if (!target.java) return all;
+  if (!java_of(target)) return all;
   for (const syntax::Method& m : target.program.methods)
-    if (const auto of = target.java->classes.find(target.program[m.owner].name);
-        of != target.java->classes.end() &&
+    if (const auto of = java_of(target)->classes.find(target.program[m.owner].name);
+        of != java_of(target)->classes.end() &&
         of->second.starts_with("java/util/ImmutableCollections$") &&
         of->second.ends_with("NIterator") && m.name.starts_with("next"))
       all.push_back(m.body);
@@ -77,7 +77,7 @@ class MethodTestRun {
     made_.reasons = task::reasons(task_, result);
     made_.stop = result.stop;
     // A JUnit test that throws asserts nothing else, so the branches get returning tests first.
-    if (cover_ == Cover::branches && task_.target.java) cover();
+    if (cover_ == Cover::branches && java_of(task_.target)) cover();
     for (const auto& [site, paths] : defects_) try_one_of(paths);
     if (cover_ == Cover::paths) all_paths();
     if (cover_ == Cover::branches) all_branches();
@@ -106,7 +106,7 @@ class MethodTestRun {
   Conditions conditions() const {
     Conditions all;
     const std::string home = file_of(program_[program_.entry].body);
-    const auto& java = task_.target.java;
+    const auto& java = java_of(task_.target);
     const auto& known = java ? java->decisions : all_conditions(program_);
     for (const syntax::ExprId at : known)
       if ((!program_.is_from_class_files() || file_of(at) == home) && !is_of_clause(at))
@@ -127,7 +127,7 @@ class MethodTestRun {
     const OutcomeKind kind = c.outcome().kind;
     std::set<Branch> taken = branches(c.history, made_.conditions);
     if (kind == OutcomeKind::excluded) return;
-    if (kind == OutcomeKind::unsupported && task_.target.deferred.contains(c.outcome().where))
+    if (kind == OutcomeKind::unsupported && deferred_in(task_.target).contains(c.outcome().where))
       deferred_.insert(c.outcome().where);
     made_.feasible.insert(taken.begin(), taken.end());
     if (semantics::is_error(kind)) {
@@ -243,9 +243,9 @@ class MethodTestRun {
 
   /// The run of a path that was cut goes on into code that no path has called.
   void note_deferred(const semantics::InputHeap& input, std::uint64_t most_steps) {
-    if (task_.target.deferred.empty()) return;
+    if (deferred_in(task_.target).empty()) return;
     for (const syntax::ExprId at : explore::evaluated(program_, input, most_steps))
-      if (task_.target.deferred.contains(at)) deferred_.insert(at);
+      if (deferred_in(task_.target).contains(at)) deferred_.insert(at);
   }
 
   void all_paths() {
@@ -304,12 +304,12 @@ class MethodTestRun {
 }  // namespace
 
 bool is_unseen(const programs::Target& target, OutcomeKind kind) {
-  return !target.java && (kind == OutcomeKind::precondition || kind == OutcomeKind::postcondition ||
+  return !java_of(target) && (kind == OutcomeKind::precondition || kind == OutcomeKind::postcondition ||
                           kind == OutcomeKind::invariant || kind == OutcomeKind::frame);
 }
 
 Returns returns_of(const programs::Target& target) {
-  const bool is_void = target.java && target.java->entry_descriptor.ends_with(")V");
+  const bool is_void = java_of(target) && java_of(target)->entry_descriptor.ends_with(")V");
   return is_void ? Returns::nothing : Returns::value;
 }
 

@@ -21,6 +21,7 @@
 #include <heapsum/report/writers.hpp>
 
 #include "../budget/run_budget.hpp"
+#include "../baseline.hpp"
 #include "../colours.hpp"
 #include "../exit_codes.hpp"
 #include "../interrupt.hpp"
@@ -52,7 +53,7 @@ void write_report(const CheckFindings& f, const programs::Targets& targets,
     case options::ReportKind::html: {
       const auto tests = testgen::tests_of_counterexamples(targets, f.defects);
       report::Page page(out, f.file, sources_of(targets));
-      page.add(f, tests);
+      report::add_to(page, f, tests);
       return page.end();
     }
   }
@@ -250,10 +251,10 @@ int concluded(CheckFindings found, const programs::Targets& targets, const optio
 int laws_checked(const options::Check& options, const std::set<std::string>& known,
                  RunBudget& budget, cluster::Job* job) {
   programs::Wanted what = options.what;
-  what.jml.reset();
-  if (!options.of_class.empty()) what.include = {options.of_class};
+  java_options(what).jml.reset();
+  if (!options.of_class.empty()) java_options(what).include = {options.of_class};
   if (const std::string entry = std::exchange(what.entry, {}); !entry.empty())
-    what.include = {entry.substr(0, entry.find('('))};
+    java_options(what).include = {entry.substr(0, entry.find('('))};
   const auto project = programs::Project::open(what, "", options.how.how.budget.timeout_seconds);
   if (!project) return complain(project.error(), kBadInput);
   const auto outputs = open_with_baseline(options);

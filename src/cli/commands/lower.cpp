@@ -26,8 +26,8 @@ int run_lower(const options::Lower& options) {
   if (!opened) return complain(opened.error(), kUsage);
   Output& out = *opened.value();
   if (options.list_unsupported) {
-    for (const lower::Unsupported& u : target.value().unsupported)
-      out.stream() << fmt::format("{}: {}\n", u.where, u.what);
+    for (const std::string& line : target.value().front_end()->unsupported_code())
+      out.stream() << line << '\n';
   } else {
     out.stream() << syntax::print(target.value().program);
   }

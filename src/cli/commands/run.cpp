@@ -228,7 +228,7 @@ int explore(const task::Task& task, const options::Run& options,
   hooks.on_described = [&](report::PathFinding&) { progress.erase(); };
   hooks.before_writing = [&] { progress.erase(); };
   report::FrontEnd::Output text;
-  if (task.target.printing && task.input) {
+  if (task.input && task.target.front_end()->prints()) {
     hooks.on_path = [&](const Config& c, task::Desk&) {
       text = task.target.front_end()->output_of(c);
       pass_on(text, options.format);

@@ -7,10 +7,11 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include <heapsum/base/match.hpp>
+#include <heapsum/arguments/arguments.hpp>
 #include <heapsum/cage/scratch.hpp>
-#include <heapsum/programs/input_files.hpp>
+#include <heapsum/tool/tool.hpp>
 
+#include "../allocator.hpp"
 #include "../exit_codes.hpp"
 #include "../interrupt.hpp"
 #include "job.hpp"
@@ -54,7 +55,7 @@ class Silence {
   std::unique_ptr<std::FILE, CloseFile> held_{std::tmpfile()};
 };
 
-void adapt_to_helper(options::Command& command, const cluster::Job& job) {
+void adapt_to_helper(Command& command, const cluster::Job& job) {
   const auto move = [&](programs::Wanted& what) {
     what = programs::in_copy(what, job.note("class path"), job.root());
   };
@@ -63,28 +64,23 @@ void adapt_to_helper(options::Command& command, const cluster::Job& job) {
     for (auto& report : o.reports) report.file.clear();
     o.progress = options::When::never;
   };
-  std::visit(
-      match{[&](options::Run& o) { mute(o), move(o.what); },
-            [&](options::Compare& o) { mute(o), move(o.what), o.plot.clear(); },
-            [&](options::Check& o) { mute(o), move(o.what), o.pictures.clear(), o.labels = {}; },
-            [&](options::View& o) { mute(o), move(o.what), o.pictures.clear(); },
-            [&](options::Scan& o) {
-              mute(o), move(o.what), o.labels.baseline = o.labels.new_baseline = o.tests = "";
-            },
-            [&](options::Equiv& o) {
-              mute(o), move(o.what.before), o.tests.clear();
-              o.what.after = programs::in_copy(o.what.after, job.root());
-            },
-            [](auto&) {}},
-      command);
+  if (auto* o = options_of<options::Run>(command)) mute(*o), move(o->what);
+  if (auto* o = options_of<options::Compare>(command)) mute(*o), move(o->what), o->plot.clear();
+  if (auto* o = options_of<options::Check>(command))
+    mute(*o), move(o->what), o->pictures.clear(), o->labels = {};
+  if (auto* o = options_of<options::View>(command)) mute(*o), move(o->what), o->pictures.clear();
+  if (auto* o = options_of<options::Scan>(command))
+    mute(*o), move(o->what), o->labels.baseline = o->labels.new_baseline = o->tests = "";
+  if (auto* o = options_of<options::Equiv>(command)) {
+    mute(*o), move(o->what.before), o->tests.clear();
+    o->what.after = programs::in_copy(o->what.after, job.root());
+  }
 }
 
-}  // namespace
-
-int run_helper(int argc, char** argv, cluster::Link& link, const RunCommand& run) {
+int serve(int argc, char** argv, const Tool& tool, cluster::Link& link) {
   const Silence silence;
   catch_interrupts();
-  options::Invocation invocation = options::read(argc, argv);
+  Invocation invocation = read_invocation(argc, argv, tool);
   without_automatic_color(invocation);
   cluster::Job::Settings settings = settings_of(invocation);
   settings.on_ready = [&] { silence.end(); };
@@ -95,9 +91,9 @@ int run_helper(int argc, char** argv, cluster::Link& link, const RunCommand& run
     return made ? copy.emplace(std::move(made).value()).path() : "";
   };
   if (!job.await_input(make_root)) return kDone;
-  adapt_to_helper(invocation.command, job);
+  adapt_to_helper(*invocation.command, job);
   try {
-    run(invocation.command, &job);
+    invocation.command->run(&job);
     job.fail(silence.held());
   } catch (const cluster::Dismissal&) {
     return kDone;
@@ -105,6 +101,13 @@ int run_helper(int argc, char** argv, cluster::Link& link, const RunCommand& run
     job.fail(fmt::format("{}heapsum: error: {}\n", silence.held(), wrong.what()));
   }
   return kDone;
+}
+
+}  // namespace
+
+int run_helper(int argc, char** argv, const Tool& tool, cluster::Link& link) {
+  tune_allocator();
+  return guarded([&] { return serve(argc, argv, tool, link); });
 }
 
 }  // namespace heapsum::cli

@@ -7,7 +7,6 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/base/match.hpp>
 #include <heapsum/programs/input_files.hpp>
 
 #include "../exit_codes.hpp"
@@ -18,20 +17,16 @@ namespace heapsum::cli {
 namespace {
 
 /// Returns the complaint about a command that cannot be a job, or nothing.
-std::string obstacle_to_job(const options::Command& command) {
-  const std::vector<programs::Wanted> programs = programs_of(command);
-  if (std::ranges::count(programs, "-", &programs::Wanted::program) > 0)
+std::string obstacle_to_job(const Command& command) {
+  if (std::ranges::count(command.programs(), "-", &programs::Wanted::program) > 0)
     return "a program from standard input";
-  const options::Check* check = std::get_if<options::Check>(&command);
-  if (check == nullptr) check = std::get_if<options::View>(&command);
-  return check != nullptr && check->watch ? "--watch" : "";
+  return command.demands().watches ? "--watch" : "";
 }
 
-std::vector<programs::Wanted> each_alone(programs::Wanted first) {
-  const std::vector<std::string> more = std::exchange(first.more, {});
-  std::vector<programs::Wanted> all{first};
-  for (const std::string& program : more) all.emplace_back(first).program = program;
-  return all;
+/// An interrupt also ends javac and lowering, which is no fault of the program.
+int exit_code_of(Command& command, cluster::Job* job) {
+  const int code = command.run(job);
+  return code == kBadInput && interrupting_signal() != 0 ? kSignal + interrupting_signal() : code;
 }
 
 void print_ranks(const std::vector<cluster::RankStats>& ranks) {
@@ -50,24 +45,8 @@ void print_ranks(const std::vector<cluster::RankStats>& ranks) {
 
 }  // namespace
 
-std::vector<programs::Wanted> programs_of(const options::Command& command) {
-  using All = std::vector<programs::Wanted>;
-  return std::visit(match{[](const options::Run& o) { return All{o.what}; },
-                          [](const options::Compare& o) { return each_alone(o.what); },
-                          [](const options::Check& o) { return All{o.what}; },
-                          [](const options::View& o) { return All{o.what}; },
-                          [](const options::Scan& o) { return All{o.what}; },
-                          [](const options::Equiv& o) {
-                            All both(o.what.after.empty() ? 1 : 2, o.what.before);
-                            if (!o.what.after.empty()) both[1].program = o.what.after;
-                            return both;
-                          },
-                          [](const auto&) { return All{}; }},
-                    command);
-}
-
-cluster::Job::Settings settings_of(const options::Invocation& invocation) {
-  const std::vector<programs::Wanted> all = programs_of(invocation.command);
+cluster::Job::Settings settings_of(const Invocation& invocation) {
+  const std::vector<programs::Wanted> all = invocation.command->programs();
   return {.build = fmt::format("{} (sources {}, Z3 {})", task::tool_version(), kSourceDigest,
                                task::solver_version()),
           .jdk = all.empty() ? "" : programs::jdk_of(all[0]),
@@ -86,34 +65,30 @@ cluster::Job::Settings settings_of(const options::Invocation& invocation) {
           .interrupt = note_interrupt};
 }
 
-void without_automatic_color(options::Invocation& invocation) {
+void without_automatic_color(Invocation& invocation) {
   if (invocation.color == options::When::automatic) invocation.color = options::When::never;
-  std::visit(
-      [&](auto& command) {
-        if constexpr (requires { command.color; }) command.color = invocation.color;
-      },
-      invocation.command);
+  invocation.command->set_color(invocation.color);
 }
 
-int run_job(options::Invocation invocation, cluster::Link* link, const RunCommand& run) {
+int run_job(Invocation invocation, cluster::Link* link) {
   const options::Job& wish = invocation.job;
   const bool has_checkpoint = !wish.checkpoint.empty();
-  const auto* exploration = std::get_if<options::Run>(&invocation.command);
+  const auto* exploration = options_of<options::Run>(*invocation.command);
   if (link != nullptr || (has_checkpoint && exploration != nullptr))
     without_automatic_color(invocation);
   color_diagnostics(invocation.color);
-  if (link == nullptr && !has_checkpoint && !wish.stats) return run(invocation.command, nullptr);
+  if (link == nullptr && !has_checkpoint && !wish.stats) return exit_code_of(*invocation.command, nullptr);
   cluster::Job job(link, settings_of(invocation));
   job.greet();
-  if (const std::string what = obstacle_to_job(invocation.command);
+  if (const std::string what = obstacle_to_job(*invocation.command);
       !what.empty() && (has_checkpoint || job.ranks() > 1))
     return complain(
         fmt::format("heapsum: error: {} works neither with --checkpoint nor on several ranks\n",
                     what),
         kUsage);
-  if (wish.identity.empty() && !std::holds_alternative<options::Ended>(invocation.command))
+  if (wish.identity.empty() && options_of<options::Ended>(*invocation.command) == nullptr)
     job.decline("only run, compare, check, view, scan and equiv are divided");
-  const int code = run(invocation.command, &job);
+  const int code = exit_code_of(*invocation.command, &job);
   if (wish.stats || (link != nullptr && exploration != nullptr && exploration->stats))
     print_ranks(job.stats());
   return code;

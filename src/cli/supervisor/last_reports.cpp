@@ -3,7 +3,6 @@
 
 #include <filesystem>
 #include <system_error>
-#include <variant>
 
 #include <sys/stat.h>
 
@@ -18,21 +17,6 @@
 namespace heapsum::cli {
 
 namespace {
-
-std::vector<std::string> files_written_by(const options::Command& command) {
-  std::vector<std::string> all;
-  std::visit(
-      [&](const auto& o) {
-        if constexpr (requires { o.output; }) all.push_back(o.output);
-        if constexpr (requires { o.certificate; }) all.push_back(o.certificate);
-        if constexpr (requires { o.plot; }) all.push_back(o.plot);
-        if constexpr (requires { o.labels; }) all.push_back(o.labels.new_baseline);
-        if constexpr (requires { o.reports; })
-          for (const auto& report : o.reports) all.push_back(report.file);
-      },
-      command);
-  return all;
-}
 
 /// A stream cannot take back what it has got. The reader of a named pipe has seen its end, and opening it again would block.
 bool can_be_written_again(const std::string& file, const AbruptEnd& end) {
@@ -62,8 +46,8 @@ void say_what_happened(const AbruptEnd& end, const LastReports& last) {
 
 }  // namespace
 
-EarlierFiles::EarlierFiles(const options::Command& command) {
-  for (const std::string& file : files_written_by(command))
+EarlierFiles::EarlierFiles(const std::vector<std::string>& files) {
+  for (const std::string& file : files)
     if (const auto stamp = stamp_of(file)) stamps_.emplace(file, *stamp);
 }
 

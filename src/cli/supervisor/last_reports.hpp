@@ -32,7 +32,7 @@ struct LastReports {
 /// The files that a command is to write, as they are before it runs.
 class EarlierFiles {
  public:
-  explicit EarlierFiles(const options::Command& command);
+  explicit EarlierFiles(const std::vector<std::string>& files);
 
   /// Returns those that nothing has replaced.
   [[nodiscard]] std::vector<std::string> remaining() const;

@@ -21,40 +21,6 @@ void add_contracts(CLI::App& command, programs::Wanted& into) {
       "Do as --by-contract does for every method whose contract says what it modifies");
 }
 
-void add_nullable(CLI::App& command, programs::Wanted& into) {
-  only_for_java(command.add_flag_callback(
-                    "--nullable-by-default", [&into] { into.jml = jml::Null::by_default; },
-                    "In a Java source with contracts, let a reference be null unless its "
-                    "declaration says non_null"),
-                into);
-  only_for_java(command.add_flag_callback(
-                    "--spec-java-math", [&into] { into.math = jml::Math::java; },
-                    "Integer arithmetic in JML clauses wraps around as in Java; by default it is "
-                    "exact"),
-                into);
-}
-
-void add_weave(CLI::App& command, Weave& into) {
-  command.footer(R"(Examples:
-  heapsum weave Foo.java -o heapsum-tests/woven    rebuild what the tests of testgen --oracle contract call
-  heapsum weave p.Foo -cp classes:specs -o woven   use the contracts of specs/p/Foo.jml
-
-Exit codes: 0 written, 1 wrong usage, 2 the program has errors or no contracts, 6 a bug in heapsum.)");
-  into.what.jml = jml::Null::by_annotation;
-  command
-      .add_option("PROGRAM", into.what.program, "A .java or .class file, or the name of a class")
-      ->required()
-      ->type_name("");
-  add_text(command, "--class-path", into.what.class_path,
-           "Look for classes and .jml files in these folders and jars; -cp for short", "PATH:...");
-  add_text(command, "--jdk", into.what.jdk, "Compile with the JDK in DIR", "DIR");
-  add_encoding(command, into.what);
-  add_nullable(command, into.what);
-  add_text(command, "-o,--output", into.folder,
-           "Write the class files into DIR (default heapsum-tests/woven)", "DIR");
-  command.add_flag("-q,--quiet", into.quiet, "Print nothing but errors");
-}
-
 void check_contracts(const programs::Wanted& what, const task::Settings& how) {
   const bool replaces = what.by_contract.every || !what.by_contract.methods.empty();
   if (!replaces) return;
@@ -62,7 +28,7 @@ void check_contracts(const programs::Wanted& what, const task::Settings& how) {
   const auto refuse = [&](const char* why) {
     throw CLI::ValidationError(fmt::format("{}: {}", flag, why));
   };
-  if (programs::is_java(what.program) && !what.jml)
+  if (!programs::reads_contracts(what))
     refuse("this command reads contracts of Javalite only; use check for Java");
   if (what.contracts == programs::Contracts::ignored)
     refuse("--contracts ignored leaves no contract to use");

@@ -10,9 +10,5 @@ void add_contracts(CLI::App& command, programs::Wanted& into);
 /// Refuses what does not go with callees that are run by their contract.
 void check_contracts(const programs::Wanted& what, const task::Settings& how);
 
-/// --nullable-by-default
-void add_nullable(CLI::App& command, programs::Wanted& into);
-/// All of `heapsum weave`.
-void add_weave(CLI::App& command, Weave& into);
 
 }  // namespace heapsum::options

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "enumerate.hpp"
+#include "../shared.hpp"
 
 #include "../numbers/whole_range.hpp"
 #include "formats.hpp"
@@ -63,7 +63,7 @@ void add_assumed(CLI::App& app, std::vector<std::string>& assumed) {
 
 void add_enumerate(CLI::App& app, Enumerate& into) {
   app.footer(kEnumerateExamples);
-  into.what.input_use = lower::InputUse::enumerated;
+  java_options(into.what).input_use = lower::InputUse::enumerated;
   add_source(app, into.what);
   add_assumed(app, into.what.assumed);
   add_domain(app, into.how);

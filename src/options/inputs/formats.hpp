@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "../common.hpp"
+#include "../shared.hpp"
 
 namespace heapsum::options {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "prob.hpp"
+#include "../shared.hpp"
 
 #include <algorithm>
 
@@ -122,7 +122,7 @@ void settle_shown(const CLI::App& app, Prob& into) {
 
 void add_prob(CLI::App& app, Prob& into) {
   app.footer(kProbExamples);
-  into.what.input_use = lower::InputUse::counted;
+  java_options(into.what).input_use = lower::InputUse::counted;
   add_program(app, into.what);
   add_inputs(app, into.how, into.profile);
   add_choices(app, into);

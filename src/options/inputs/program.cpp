@@ -3,26 +3,10 @@
 #include <heapsum/base/text_file.hpp>
 
 #include "../common.hpp"
-#include "project.hpp"
 
 namespace heapsum::options {
 
 namespace {
-
-constexpr const char* kJavaHint =
-    "  hint: a Java program is a .class or .java file, or the name of a class, such as p.Main";
-
-void read_implementations(const std::vector<std::string>& all, programs::Wanted& into) {
-  for (const std::string& given : all) {
-    const std::size_t equals = given.find('=');
-    std::vector<std::string> classes;
-    if (equals != std::string::npos) classes = CLI::detail::split(given.substr(equals + 1), ',');
-    if (equals == 0 || classes.empty() || std::ranges::count(classes, std::string()) > 0)
-      throw CLI::ValidationError(
-          fmt::format("--implementation: '{}' is not of the form TYPE=CLASS,...", given));
-    into.implementations[given.substr(0, equals)] = std::move(classes);
-  }
-}
 
 /// "C.f=R" or "C.f=R,E".
 void read_regions(const std::vector<std::string>& all, programs::Wanted& into) {
@@ -39,31 +23,9 @@ void read_regions(const std::vector<std::string>& all, programs::Wanted& into) {
   }
 }
 
-void note_named_classes(const CLI::App& command, programs::Wanted& into) {
-  if (const CLI::Option* scope = command.get_option_no_throw("--scope"))
-    for (const std::string& given : scope->results())
-      into.named_classes.push_back(given.substr(0, given.find('=')));
-}
-
-void add_elements(CLI::App& command, programs::Wanted& into) {
-  static const std::map<std::string, bool> kElements{{"any", false}, {"lawful", true}};
-  add_choice(command, "--elements", into.has_lawful_elements, kElements,
-             "With lawful, assume that an element of a type variable is an opaque object with a "
-             "consistent order, equality and hash (default any; lawful with --keeps)");
-  CLI::Option* elements = command.get_option("--elements");
-  only_for_java(elements, into);
-  elements->each([&command, &into](const std::string&) { note_named_classes(command, into); });
-}
-
 }  // namespace
 
-void use_lawful_elements(const CLI::App& command, programs::Wanted& into) {
-  into.has_lawful_elements = true;
-  note_named_classes(command, into);
-}
-
-void add_program(CLI::App& command, programs::Wanted& into) {
-  add_source(command, into);
+void add_entry(CLI::App& command, programs::Wanted& into) {
   add_text(command, "--entry", into.entry,
            "Start at method m of class C instead of the program's entry; m alone is enough if only "
            "one class has it. In Java, 'm(int, String)' chooses an overload",
@@ -90,7 +52,7 @@ void add_encoding(CLI::App& command, programs::Wanted& into) {
       });
 }
 
-void add_source(CLI::App& command, programs::Wanted& into) {
+void add_file(CLI::App& command, programs::Wanted& into) {
   command
       .add_option(
           "PROGRAM", into.program,
@@ -100,64 +62,6 @@ void add_source(CLI::App& command, programs::Wanted& into) {
       ->required()
       ->type_name("");
   add_encoding(command, into);
-  CLI::Option* class_path =
-      command.add_option("--class-path", into.class_path,
-                         "Look for further classes of a Java program in these folders and jars, as "
-                         "java does; DIR/* stands for the jars in DIR; -cp for short");
-  ignored_unless_java(class_path->type_name("PATH:..."), into);
-  CLI::Option* jdk = add_text(command, "--jdk", into.jdk,
-                              "Use the JDK in DIR (default: JAVA_HOME, or that of java "
-                              "on PATH)",
-                              "DIR");
-  ignored_unless_java(jdk, into);
-  CLI::Option* unknown = command.add_option("--unknown", into.unknown,
-                                            "Let the Java method p.C.m return a symbolic value; * "
-                                            "in the name matches anything; may be repeated");
-  only_for_java(unknown->type_name("p.C.m")->allow_extra_args(false), into);
-  CLI::Option* implementation = command.add_option_function<std::vector<std::string>>(
-      "--implementation",
-      [&into](const std::vector<std::string>& all) { read_implementations(all, into); },
-      "Let inputs whose type is this interface or abstract class of the JDK have these classes "
-      "(default: the usual ones, such as List=ArrayList,LinkedList); may be repeated");
-  only_for_java(implementation->type_name("TYPE=CLASS,...")->allow_extra_args(false), into);
-  add_elements(command, into);
-  only_for_java(
-      command.add_flag("--raw-library", into.is_library_raw,
-                       "Assume no class invariants of JDK collections in the input. Their fields "
-                       "may then hold anything, such as a size larger than the array"),
-      into);
-}
-
-void add_project(CLI::App& command, programs::Wanted& into) {
-  command.get_option("PROGRAM")->description(
-      "A Javalite or .rkt file, or - for standard input; or Java: a .java or .class file, a folder "
-      "of these, a jar, the name of a class or package, or the root of a built Maven or Gradle "
-      "project");
-  command
-      .add_option_function<std::vector<std::string>>(
-          "MORE",
-          [&into, &command](const std::vector<std::string>& all) {
-            // These may be the values of an unknown option, which is reported later.
-            if (!programs::may_be_java(into.program) && command.remaining().empty())
-              throw CLI::ValidationError(fmt::format("{} is one argument too many", all.front()));
-            into.more = all;
-          },
-          "Further Java files, folders, jars, classes and packages")
-      ->type_name("");
-  const auto add_patterns = [&](const char* name, std::vector<std::string>& all, const char* text) {
-    only_for_java(
-        command.add_option(name, all, text)->type_name("PATTERN")->allow_extra_args(false), into);
-  };
-  add_patterns("--include", into.include,
-               "Take only the packages, classes or methods that match, such as shop.cart, Price or "
-               "'Price.add*'; may be repeated");
-  add_patterns("--exclude", into.exclude,
-               "Leave out the packages, classes or methods that match; may be repeated");
-  ignored_unless_java(add_text(command, "--class-path-file", into.class_path_file,
-                               "Add the entries in FILE to the class path; colons or line breaks "
-                               "separate them",
-                               "FILE"),
-                      into);
 }
 
 void add_regions(CLI::App& command, programs::Wanted& into) {
@@ -169,21 +73,6 @@ void add_regions(CLI::App& command, programs::Wanted& into) {
           "repeated")
       ->type_name("C.f=REGION[,ELEMENTS]")
       ->allow_extra_args(false);
-}
-
-void only_for_java(CLI::Option* option, const programs::Wanted& what) {
-  option->check([&what](const std::string&) {
-    if (programs::may_be_java(what.program)) return std::string();
-    return fmt::format("applies only to Java programs, and {} is not one\n{}", what.program,
-                       kJavaHint);
-  });
-}
-
-void ignored_unless_java(CLI::Option* option, const programs::Wanted& what) {
-  ignored_unless(option, [&what] {
-    if (programs::may_be_java(what.program)) return std::string();
-    return fmt::format("{} is not a Java program\n{}", what.program, kJavaHint);
-  });
 }
 
 void ignored_unless(CLI::Option* option, const std::function<std::string()>& obstacle) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "sample.hpp"
+#include "../shared.hpp"
 
 #include "domain.hpp"
 #include "formats.hpp"
@@ -28,7 +28,7 @@ void settle_entry(programs::Wanted& what) {
 
 void add_sample(CLI::App& app, Sample& into) {
   app.footer(kSampleExamples);
-  into.what.input_use = lower::InputUse::counted;
+  java_options(into.what).input_use = lower::InputUse::counted;
   add_program(app, into.what);
   add_inputs(app, into.how.inputs, into.profile);
   add_whole(app, "-n,--count", into.how.count, "Draw N inputs (default 10)", {1, kMostDraws});

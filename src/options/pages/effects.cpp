@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "effects.hpp"
+#include "../shared.hpp"
 
 #include "../inputs/contracts.hpp"
 #include "../limits.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "view.hpp"
+#include "../check.hpp"
 
 namespace heapsum::options {
 

@@ -2,6 +2,7 @@
 #include "texts.hpp"
 
 #include <algorithm>
+#include <memory>
 
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
@@ -52,53 +53,17 @@ const Page* named(const Page& heapsum, const std::string& command) {
   return at == heapsum.commands.end() ? nullptr : &*at;
 }
 
-}  // namespace
+struct CompletionFlags {
+  std::string shell{}, output{};
+};
 
-void add_help(CLI::App& command, HelpFlags& into) {
-  command.footer(kHelpExamples);
-  command.add_option("COMMAND", into.command, "The command to describe (default: list them all)")
-      ->type_name("");
-  command.final_callback([&command, &into] {
-    if (named(page_of(*command.get_parent()), into.command) == nullptr)
-      throw CLI::ValidationError(unknown_command(*command.get_parent(), into.command));
-  });
-}
+struct ManFlags {
+  std::string command{}, output{}, folder{};
+};
 
-void add_completion(CLI::App& completion, CompletionFlags& into) {
-  completion.footer(kCompletionExamples);
-  completion
-      .add_option_function<std::string>(
-          "SHELL",
-          [&into](const std::string& given) {
-            if (!kShells.contains(given))
-              throw CLI::ValidationError(
-                  fmt::format("SHELL: '{}' is not one of bash, fish, zsh", given));
-            into.shell = given;
-          },
-          "The shell that the script is for")
-      ->required()
-      ->type_name("bash|fish|zsh");
-  add_output(completion, into.output);
-}
-
-void add_man(CLI::App& man, ManFlags& into) {
-  man.footer(kManExamples);
-  man.add_option("COMMAND", into.command,
-                 "The command whose page is printed (default: heapsum itself)")
-      ->type_name("");
-  add_output(man, into.output);
-  add_text(man, "--all", into.folder, "Write the pages of all commands into DIR", "DIR");
-  man.final_callback([&man, &into] {
-    if (!into.folder.empty() && man.count("COMMAND") + man.count("--output") > 0)
-      throw CLI::ValidationError("--all writes every page: it excludes COMMAND and -o");
-    if (named(page_of(*man.get_parent()), into.command) == nullptr)
-      throw CLI::ValidationError(unknown_command(*man.get_parent(), into.command));
-  });
-}
-
-std::string help_of(const CLI::App& app) { return help(page_of(app)); }
-
-std::string short_help_of(const CLI::App& app) { return short_help(page_of(app)); }
+struct HelpFlags {
+  std::string command{};
+};
 
 Texts texts_of(const CLI::App& heapsum, const CompletionFlags& flags) {
   return {
@@ -117,5 +82,59 @@ Texts texts_of(const CLI::App& heapsum, const ManFlags& flags) {
   for (const Page& page : whole.commands) texts.all.push_back(manual_of(page));
   return texts;
 }
+
+}  // namespace
+
+void add_help(CLI::App& command, Texts& into) {
+  const auto flags = std::make_shared<HelpFlags>();
+  command.footer(kHelpExamples);
+  command.add_option("COMMAND", flags->command, "The command to describe (default: list them all)")
+      ->type_name("");
+  command.final_callback([&command, &into, flags] {
+    if (named(page_of(*command.get_parent()), flags->command) == nullptr)
+      throw CLI::ValidationError(unknown_command(*command.get_parent(), flags->command));
+    into = texts_of(*command.get_parent(), *flags);
+  });
+}
+
+void add_completion(CLI::App& completion, Texts& into) {
+  const auto flags = std::make_shared<CompletionFlags>();
+  completion.footer(kCompletionExamples);
+  completion
+      .add_option_function<std::string>(
+          "SHELL",
+          [flags](const std::string& given) {
+            if (!kShells.contains(given))
+              throw CLI::ValidationError(
+                  fmt::format("SHELL: '{}' is not one of bash, fish, zsh", given));
+            flags->shell = given;
+          },
+          "The shell that the script is for")
+      ->required()
+      ->type_name("bash|fish|zsh");
+  add_output(completion, flags->output);
+  completion.final_callback([&completion, &into, flags] { into = texts_of(*completion.get_parent(), *flags); });
+}
+
+void add_man(CLI::App& man, Texts& into) {
+  const auto flags = std::make_shared<ManFlags>();
+  man.footer(kManExamples);
+  man.add_option("COMMAND", flags->command,
+                 "The command whose page is printed (default: heapsum itself)")
+      ->type_name("");
+  add_output(man, flags->output);
+  add_text(man, "--all", flags->folder, "Write the pages of all commands into DIR", "DIR");
+  man.final_callback([&man, &into, flags] {
+    if (!flags->folder.empty() && man.count("COMMAND") + man.count("--output") > 0)
+      throw CLI::ValidationError("--all writes every page: it excludes COMMAND and -o");
+    if (named(page_of(*man.get_parent()), flags->command) == nullptr)
+      throw CLI::ValidationError(unknown_command(*man.get_parent(), flags->command));
+    into = texts_of(*man.get_parent(), *flags);
+  });
+}
+
+std::string help_of(const CLI::App& app) { return help(page_of(app)); }
+
+std::string short_help_of(const CLI::App& app) { return short_help(page_of(app)); }
 
 }  // namespace heapsum::options

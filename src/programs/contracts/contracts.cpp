@@ -80,17 +80,17 @@ void write_sources(Contracted& source, const std::string& folder) {
 
 Result<std::optional<Contracted>, std::string> contracted(const Wanted& wanted,
                                                           const std::string& folder) {
-  if (!wanted.jml || (wanted.contracts == Contracts::ignored && wanted.supposed.empty()))
+  if (!java_options(wanted).jml || (wanted.contracts == Contracts::ignored && java_options(wanted).supposed.empty()))
     return std::optional<Contracted>{};
   auto text = read_text_file(wanted.program, TextKind::java, wanted.encoding);
   if (!text) return Failure{text.error()};
-  Source source(wanted.program, jml::with_supposed(text.value(), wanted.supposed));
-  const bool is_ours = !wanted.supposed.empty() && !jml::has_contracts(text.value());
+  Source source(wanted.program, jml::with_supposed(text.value(), java_options(wanted).supposed));
+  const bool is_ours = !java_options(wanted).supposed.empty() && !jml::has_contracts(text.value());
   if (!wanted.is_ours) fmt::print(stderr, "{}", jml::warnings(source));
   const std::vector<Source> sources =
       is_ours ? std::vector{source} : with_related_sources(std::move(source), wanted);
   auto woven = jml::weave(
-      sources, {is_ours ? jml::Null::by_default : *wanted.jml, wanted.exits, wanted.math});
+      sources, {is_ours ? jml::Null::by_default : *java_options(wanted).jml, java_options(wanted).exits, java_options(wanted).math});
   if (!woven) return Failure{woven.error()};
   std::optional<Contracted> made;
   for (std::size_t i = 0; i < woven.value().size(); ++i) {

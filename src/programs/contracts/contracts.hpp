@@ -75,4 +75,7 @@ std::vector<jml::NotChecked> unproved_purity(const Contracted& source,
 /// Of a clause as its text says: "ensures \\result > 0". A statement in a body is an assertion.
 syntax::Duty duty_of(std::string_view text);
 
+/// The regions that the source's contracts state.
+std::vector<RegionOf> regions_of(const Contracted& source);
+
 }  // namespace heapsum::programs

@@ -43,7 +43,7 @@ std::string JavaSubject::read_contracts() {
   if (!contracted_.empty())
     for (Contracted& other : std::exchange(contracted_[0].related, {}))
       contracted_.push_back(std::move(other));
-  if (!wanted_.jml || wanted_.contracts == Contracts::ignored) return {};
+  if (!java_options(wanted_).jml || wanted_.contracts == Contracts::ignored) return {};
   std::vector<std::string> own = beside_;
   own.push_back(name_);
   const std::string& folder = scratch_->path();
@@ -62,7 +62,7 @@ std::string JavaSubject::read_contracts() {
     if (std::string wrong = impure_calls(file, classes_); !wrong.empty()) return wrong;
     std::ranges::move(unproved_purity(file, classes_), std::back_inserter(file.woven.not_checked));
   }
-  if (contracted_.empty() || !wanted_.supposed.empty()) return {};
+  if (contracted_.empty() || !java_options(wanted_).supposed.empty()) return {};
   for (const std::string& name : contracted_[0].checked_elsewhere) std::erase(own, name);
   std::ranges::move(unchecked_obligations(contracted_, own, classes_),
                     std::back_inserter(contracted_[0].woven.not_checked));

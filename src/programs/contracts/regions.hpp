@@ -7,12 +7,7 @@
 
 #include <heapsum/programs/target.hpp>
 
-#include "contracts.hpp"
-
 namespace heapsum::programs {
-
-/// Of the source's contracts.
-std::vector<RegionOf> regions_of(const Contracted& source);
 
 /// The program of the target gets those that are about its fields, and about the parameters of its entry. An error to print;
 /// empty: there is none.

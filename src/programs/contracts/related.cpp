@@ -24,7 +24,7 @@ class RelatedSources {
     const std::string root = source_root(wanted);
     if (!root.empty() || jml::uses_of(own.text()).package.empty())
       roots_.push_back(root.empty() ? fs::path(wanted.program).parent_path() : fs::path(root));
-    std::istringstream parts(wanted.class_path);
+    std::istringstream parts(java_options(wanted).class_path);
     for (std::string part; std::getline(parts, part, ':');) roots_.emplace_back(part);
     // javac takes each source by its file name from one folder.
     seen_.insert(fs::path(wanted.program).stem().string());

@@ -32,7 +32,7 @@ std::vector<fs::path> folders_of(const Wanted& wanted, const std::string& class_
     const std::string root = source_root(wanted);
     all.push_back(root.empty() ? fs::path(wanted.program).parent_path() : fs::path(root));
   }
-  std::istringstream parts(wanted.class_path + ":" + class_path);
+  std::istringstream parts(java_options(wanted).class_path + ":" + class_path);
   std::error_code missing;
   for (std::string part; std::getline(parts, part, ':');)
     if (!part.empty())
@@ -93,7 +93,7 @@ class Specification {
         }))
       return misfit(of_.name, {0, "has contracts of its own"});
     // A virtual machine calls the runtime's methods for itself, whatever a file requires.
-    auto woven = jml::weave_specification(made_.source, {.null = *wanted.jml, .math = wanted.math},
+    auto woven = jml::weave_specification(made_.source, {.null = *java_options(wanted).jml, .math = java_options(wanted).math},
                                           {first, open(of_), !is_runtime_});
     if (!woven) return woven.error();
     made_.woven = std::move(woven).value();

@@ -193,7 +193,7 @@ Result<Wanted, std::string> with_build_sources(const Wanted& wanted) {
       std::ranges::move(sources_behind(part), std::back_inserter(layout.dependencies));
   whole.program = folders[0];
   whole.more.insert(whole.more.end(), folders.begin() + 1, folders.end());
-  whole.class_path = joined_path({whole.class_path, joined_path(layout.dependencies)});
+  java_options(whole).class_path = joined_path({java_options(whole).class_path, joined_path(layout.dependencies)});
   return whole;
 }
 

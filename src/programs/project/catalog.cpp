@@ -43,7 +43,7 @@ class SourceCompiler {
     for (const std::string& file : layout_.sources)
       if (std::string wrong = add(file); !wrong.empty()) return Failure{std::move(wrong)};
     if (named_.empty()) return named_;
-    const std::string others = joined_path({joined_path(layout_.class_roots), wanted_.class_path});
+    const std::string others = joined_path({joined_path(layout_.class_roots), java_options(wanted_).class_path});
     std::vector<std::string> files;
     files.reserve(given_.size());
     for (const auto& [read, given] : given_) files.push_back(read);
@@ -209,12 +209,12 @@ Result<Catalog, std::string> catalog_of(const Wanted& wanted) {
   if (std::string wrong = unpack_applications(compiled + "/.unpacked", layout); !wrong.empty())
     return Failure{std::move(wrong)};
   Wanted whole = wanted;
-  whole.class_path = joined_path(
-      {joined_path(layout.resources), wanted.class_path, joined_path(layout.dependencies)});
+  java_options(whole).class_path = joined_path(
+      {joined_path(layout.resources), java_options(wanted).class_path, joined_path(layout.dependencies)});
   const auto named = SourceCompiler(whole, layout, compiled).run();
   if (!named) return Failure{named.error()};
   const std::string own = joined_path(layout.class_roots);
-  auto opened = classfile::ClassPath::open(joined_path({own, whole.class_path}), "");
+  auto opened = classfile::ClassPath::open(joined_path({own, java_options(whole).class_path}), "");
   if (!opened) return Failure{render(opened.error())};
   classfile::ClassPath classes = std::move(opened).value();
   Catalog catalog{

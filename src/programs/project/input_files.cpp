@@ -137,7 +137,7 @@ InputFiles java_input_files(const Wanted& wanted) {
   const Wanted& whole = listed ? listed.value() : wanted;
   const auto found = layout_of(whole);
   const Layout layout = found ? found.value() : Layout{};
-  const std::string class_path = joined_path({whole.class_path, joined_path(layout.dependencies)});
+  const std::string class_path = joined_path({java_options(whole).class_path, joined_path(layout.dependencies)});
   std::vector<std::string> targets = wanted.more;
   targets.push_back(wanted.program);
   targets.insert(targets.end(), layout.modules.begin(), layout.modules.end());
@@ -178,13 +178,13 @@ Wanted in_copy(Wanted wanted, const std::string& class_path, const std::string& 
   std::istringstream in(class_path.empty() ? "" : class_path + ":");
   for (std::string part; std::getline(in, part, ':');)
     parts.push_back(part.empty() ? "." : in_copy(part, root));
-  wanted.class_path = joined_path(parts);
-  wanted.class_path_file.clear();
+  java_options(wanted).class_path = joined_path(parts);
+  java_options(wanted).class_path_file.clear();
   return wanted;
 }
 
 std::string described_jdk(const Wanted& wanted) {
-  const fs::path home = java_home(wanted.jdk);
+  const fs::path home = java_home(java_options(wanted).jdk);
   std::error_code missing;
   const std::uintmax_t size = fs::file_size(home / "lib/modules", missing);
   if (missing) return "none";

@@ -148,7 +148,7 @@ std::string add_folder(const std::string& folder, Layout& into) {
 bool add_from_class_path(const Wanted& wanted, const std::string& prefix, Layout& into) {
   Layout found;
   for (const std::string& part :
-       classfile::class_path_entries(wanted.class_path, classfile::ManifestFolders::all))
+       classfile::class_path_entries(java_options(wanted).class_path, classfile::ManifestFolders::all))
     if (is_folder(part))
       add_class_folder(part, prefix, found);
     else
@@ -159,7 +159,7 @@ bool add_from_class_path(const Wanted& wanted, const std::string& prefix, Layout
     std::erase_if(found.classes, [&](const std::string& name) {
       return name != prefix && !name.starts_with(prefix + "$");
     });
-  if (wanted.class_path.empty() && !found.classes.empty()) add_once(".", into.class_roots);
+  if (java_options(wanted).class_path.empty() && !found.classes.empty()) add_once(".", into.class_roots);
   into.classes.insert(found.classes.begin(), found.classes.end());
   return !found.classes.empty();
 }
@@ -183,7 +183,7 @@ std::string add_target(const std::string& target, const Wanted& wanted, Layout& 
   if (is_folder(path)) return add_folder(path, into);
   return fmt::format("{}: error: there is no such file, package or class\n  hint: looked in {}\n",
                      target,
-                     wanted.class_path.empty() ? "the working directory" : wanted.class_path);
+                     java_options(wanted).class_path.empty() ? "the working directory" : java_options(wanted).class_path);
 }
 
 }  // namespace
@@ -200,7 +200,7 @@ bool may_hold_classes(const std::string& name) {
 bool is_project(const Wanted& wanted) {
   const std::string& name = wanted.program;
   if (!wanted.more.empty() || is_folder(name) || is_archive_file(name)) return true;
-  const bool has_class_path = !wanted.class_path.empty() || !wanted.class_path_file.empty();
+  const bool has_class_path = !java_options(wanted).class_path.empty() || !java_options(wanted).class_path_file.empty();
   return looks_like_package(name) && (has_class_path || is_folder(with_slashes(name)));
 }
 
@@ -259,11 +259,11 @@ std::string joined_path(const std::vector<std::string>& parts) {
 }
 
 Result<Wanted, std::string> with_class_path_file(Wanted wanted) {
-  if (wanted.class_path_file.empty()) return wanted;
-  const auto parts = class_path_in(wanted.class_path_file);
+  if (java_options(wanted).class_path_file.empty()) return wanted;
+  const auto parts = class_path_in(java_options(wanted).class_path_file);
   if (!parts) return Failure{parts.error()};
-  wanted.class_path = joined_path({wanted.class_path, joined_path(parts.value())});
-  wanted.class_path_file.clear();
+  java_options(wanted).class_path = joined_path({java_options(wanted).class_path, joined_path(parts.value())});
+  java_options(wanted).class_path_file.clear();
   return wanted;
 }
 

@@ -127,7 +127,7 @@ std::string Project::Content::check_patterns(std::vector<std::string> named,
   if (selection.is_all()) return {};
   std::vector<std::string> all = base->beside();
   all.insert(all.end(), named.begin(), named.end());
-  std::vector<std::string> exclusions = wanted.exclude;
+  std::vector<std::string> exclusions = java_options(wanted).exclude;
   std::erase_if(exclusions, [&](const std::string& pattern) {
     const Selection one = Selection::of_pattern(pattern);
     return std::ranges::any_of(gaps, [&](const Gap& gap) { return may_be_in(gap, one, wanted); });
@@ -135,7 +135,7 @@ std::string Project::Content::check_patterns(std::vector<std::string> named,
   if (!wanted.is_ours)
     fmt::print(stderr, "{}", unmatched_exclusions(exclusions, {{base->classes(), std::move(all)}}));
   return unmatched_inclusion(
-      wanted.include, {base->classes(), std::move(named)}, [&](const Selection& one) {
+      java_options(wanted).include, {base->classes(), std::move(named)}, [&](const Selection& one) {
         return std::ranges::any_of(gaps,
                                    [&](const Gap& gap) { return may_be_in(gap, one, wanted); });
       });
@@ -149,8 +149,8 @@ std::string Project::Content::open_single(const std::string& of_class) {
   if (!found) return found.error();
   unreadable = found.value().subtypes.refused;
   std::erase_if(unreadable, [&](const LeftOut& c) { return !selection.may_have(c.entry, {}); });
-  wanted.class_path =
-      joined_path({joined_path(resources_around(wanted.program)), wanted.class_path});
+  java_options(wanted).class_path =
+      joined_path({joined_path(resources_around(wanted.program)), java_options(wanted).class_path});
   auto opened = JavaSubject::open(wanted, found.value(), std::move(scratch).value());
   if (!opened) return opened.error();
   base = std::move(opened).value();
@@ -181,7 +181,7 @@ std::string Project::Content::open_single(const std::string& of_class) {
 /// A source with contracts is woven and compiled by itself, as if the user had named it alone. Null: it has none.
 Result<const Unit*, std::string> Project::Content::unit_with_contracts(const CatalogFile& file) {
   const Unit* none = nullptr;
-  if (!wanted.jml || wanted.contracts == Contracts::ignored || file.source.empty()) return none;
+  if (!java_options(wanted).jml || wanted.contracts == Contracts::ignored || file.source.empty()) return none;
   const auto text = read_text_file(file.source, TextKind::java, wanted.encoding);
   if (!text) {
     if (const auto bytes = read_file(file.source); !bytes || jml::has_contracts(bytes.value()))
@@ -193,7 +193,7 @@ Result<const Unit*, std::string> Project::Content::unit_with_contracts(const Cat
   if (!jml::has_contracts(text.value())) return none;
   Wanted alone = wanted;
   alone.program = file.source;
-  alone.class_path = base->place().class_path;
+  java_options(alone).class_path = base->place().class_path;
   cage::Scratch scratch = cage::temporary_folder();
   auto found = find_subject(alone, scratch.path());
   if (!found) return Failure{found.error()};
@@ -355,12 +355,12 @@ Entries Project::declared(const std::string& file) const {
   if (!c.wanted.entry.empty()) return {{{file, c.wanted.entry}}};
   Entries all;
   const auto java = c.of_file(file);
-  if (!c.wanted.all_classes || c.is_one_class) add_declared(*java, all);
+  if (!java_options(c.wanted).all_classes || c.is_one_class) add_declared(*java, all);
   // A class without methods of its own stands for the classes inside it.
   if (!c.is_one_class && all.methods.empty() && all.left_out.empty())
     add_declared_of_file(*java, all);
   // Its tests call what it inherits. A verdict on its constructors alone would mislead.
-  if (all.methods.empty() && all.left_out.empty() && !c.wanted.all_classes &&
+  if (all.methods.empty() && all.left_out.empty() && !java_options(c.wanted).all_classes &&
       c.wanted.purpose == Purpose::judge)
     add_constructors_of_heir(*java, all);
   return c.selected(std::move(all));
@@ -369,11 +369,11 @@ Entries Project::declared(const std::string& file) const {
 Entries Project::entries(const std::string& file) const {
   const Content& c = *content_;
   Entries all = declared(file);
-  if (!c.wanted.all_classes) return all;
+  if (!java_options(c.wanted).all_classes) return all;
   if (!c.wanted.entry.empty()) {
     // Only lowering resolves the name. It skips all bodies if its deadline has passed.
     const auto named = target(all.methods[0], {{Deadline::value_type{}}});
-    if (named) add_hidden(subject(file)->inheriting(*named.value().java), all);
+    if (named) add_hidden(subject(file)->inheriting(*java_of(named.value())), all);
     return all;
   }
   const auto java = subject(file);
@@ -401,7 +401,7 @@ Entries Project::entries(const std::string& file) const {
 
 bool Project::has_all_entries() const {
   const Content& c = *content_;
-  return c.wanted.all_classes && c.wanted.entry.empty() && !c.is_one_class && c.selection.is_all();
+  return java_options(c.wanted).all_classes && c.wanted.entry.empty() && !c.is_one_class && c.selection.is_all();
 }
 
 std::vector<std::string> Project::methods_beyond(
@@ -441,14 +441,14 @@ std::string Project::source_of(const std::string& internal_name) const {
 
 std::string Project::source_of(const Target& target, const std::string& file,
                                std::uint32_t line) const {
-  const Home* own = content_->home_of(target.java->entry_declared_in);
+  const Home* own = content_->home_of(java_of(target)->entry_declared_in);
   const auto [begin, end] = content_->homes_by_file_name.equal_range(file);
   if (begin != end && std::next(begin) == end && begin->second == own) return own->file.shown;
   // Several packages, and the JDK, may have a file of this name: it is the one whose code at that line was lowered.
   const auto has_code = [&](const Home* home) {
     return std::ranges::any_of(home->file.classes, [&](const std::string& name) {
       return std::ranges::any_of(file_of(class_path(), name)->methods, [&](const auto& m) {
-        return target.java->reached.contains(&m) && has_line(m, line);
+        return java_of(target)->reached.contains(&m) && has_line(m, line);
       });
     });
   };

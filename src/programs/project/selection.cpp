@@ -92,11 +92,11 @@ std::string parameters_of(std::string_view method) {
 }
 
 Selection::Selection(const Wanted& wanted)
-    : include_(globs_of(wanted.include)), exclude_(globs_of(wanted.exclude)) {}
+    : include_(globs_of(java_options(wanted).include)), exclude_(globs_of(java_options(wanted).exclude)) {}
 
 Selection Selection::of_pattern(const std::string& pattern) {
   Wanted wanted{};
-  wanted.include = {pattern};
+  java_options(wanted).include = {pattern};
   return Selection(wanted);
 }
 

@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <ostream>
-#include <sstream>
 #include <string>
 #include <string_view>
 
@@ -32,12 +31,5 @@ struct PageDocument {
   /// The same, packed.
   void pack(std::string_view name, std::string_view text, const Attributes& attributes);
 };
-
-template <typename... Found>
-std::string json_of(const Found&... found) {
-  std::ostringstream text;
-  write_json(found..., text);
-  return text.str();
-}
 
 }  // namespace heapsum::report

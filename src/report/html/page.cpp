@@ -68,6 +68,8 @@ std::unique_ptr<PathsOnPage> Page::paths() { return paths_on(*document_); }
 
 void Page::add(const Comparison& comparison) { document_->json("comparison", json_of(comparison)); }
 
+void Page::add_json(std::string_view name, const std::string& text) { document_->json(name, text); }
+
 void Page::end() {
   document_->write("<script>\n");
   document_->write(assets::kScript);

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The parts of a page that `check` and `prob` fill.
-#include <heapsum/report/page.hpp>
+#include <heapsum/findings/on_page.hpp>
 
 #include "describe/closed_condition.hpp"
-#include "document.hpp"
 #include "json/json_parts.hpp"
 #include "text/folded_defects.hpp"
 
@@ -33,7 +32,7 @@ nlohmann::json folds_of(const CheckFindings& findings) {
 
 }  // namespace
 
-void Page::add(const CheckFindings& findings, const std::vector<PageTest>& tests) {
+void add_to(Page& page, const CheckFindings& findings, const std::vector<PageTest>& tests) {
   // A heap literal of Java has the names of the lowered program. The page has the call and the picture instead.
   CheckFindings shown = findings;
   for (auto* defects : {&shown.defects, &shown.unconfirmed})
@@ -41,15 +40,15 @@ void Page::add(const CheckFindings& findings, const std::vector<PageTest>& tests
       if (d.input && d.input->java) d.input.reset();
       leave_out_library_fields(d);
     }
-  document_->json("folds", text_of(folds_of(findings)));
-  document_->json("check", json_of(shown));
+  page.add_json("folds", text_of(folds_of(findings)));
+  page.add_json("check", json_of(shown));
   nlohmann::json all = nlohmann::json::array();
   for (const PageTest& test : tests) all.push_back({{"file", test.file}, {"text", test.text}});
-  document_->json("tests", text_of(all));
+  page.add_json("tests", text_of(all));
 }
 
-void Page::add(const Probabilities& found, Decimals decimals) {
-  document_->json("probability", json_of(found, decimals));
+void add_to(Page& page, const Probabilities& found, Decimals decimals) {
+  page.add_json("probability", json_of(found, decimals));
 }
 
 }  // namespace heapsum::report

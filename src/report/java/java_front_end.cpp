@@ -3,7 +3,7 @@
 
 #include <heapsum/lower/lower.hpp>
 #include <heapsum/lower/origin.hpp>
-#include <heapsum/report/describe.hpp>
+#include <heapsum/naming/named_places.hpp>
 #include <heapsum/syntax/children.hpp>
 
 #include "byte_strings.hpp"
@@ -51,14 +51,12 @@ PlaceInSource describe(const syntax::Program& program, ExprId where) {
   return located(program, where, source_text(program, nullptr, where));
 }
 
-DescribedPlaces::DescribedPlaces(const syntax::Program& program,
-                                 const std::optional<lower::JavaNames>& names,
-                                 std::set<std::string> libraries)
-    : source_(std::make_shared<const FrontEnd>(program)) {
-  if (!names) return;
-  const auto java = std::make_shared<const JavaFrontEnd>(program, *names, std::move(libraries));
-  java_ = &java->view();
-  source_ = java;
+NamedPlaces::NamedPlaces(const syntax::Program& program,
+                         const std::optional<lower::JavaNames>& names,
+                         std::set<std::string> libraries)
+    : DescribedPlaces(names ? std::make_shared<const JavaFrontEnd>(program, *names, std::move(libraries))
+                            : std::make_shared<const FrontEnd>(program)) {
+  if (const auto* java = dynamic_cast<const JavaFrontEnd*>(&source())) java_ = &java->view();
 }
 
 const JavaView& JavaFrontEnd::view() const {

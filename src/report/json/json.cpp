@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include <heapsum/report/check.hpp>
+#include <heapsum/report/describe.hpp>
 #include <heapsum/report/writers.hpp>
 
 #include "json_parts.hpp"

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <optional>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -38,8 +39,13 @@ nlohmann::json or_null(const std::optional<T>& value) {
   return value ? nlohmann::json(*value) : nlohmann::json(nullptr);
 }
 
-struct Defect;
-nlohmann::json to_json(const Defect& d);
+template <typename... Found>
+std::string json_of(const Found&... found) {
+  std::ostringstream text;
+  write_json(found..., text);
+  return text.str();
+}
+
 nlohmann::json to_json(const Options& options);
 /// Counts by the word of the outcome.
 nlohmann::json to_json(const std::map<OutcomeKind, std::uint64_t>& by_outcome);

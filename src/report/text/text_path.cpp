@@ -19,7 +19,7 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/report/check.hpp>
+#include <heapsum/report/describe.hpp>
 #include <heapsum/report/deferred.hpp>
 
 namespace heapsum::report {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include <heapsum/programs/target.hpp>
-#include <heapsum/report/page.hpp>
+#include <heapsum/findings/on_page.hpp>
 
 namespace heapsum::testgen {
 

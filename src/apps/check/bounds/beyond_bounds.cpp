@@ -58,7 +58,7 @@ void leave_time_for_induction(const syntax::Program& program, explore::Budget& b
 
 BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds, Effort effort) {
   const syntax::Program& program = task.program();
-  const prover::Rules rules{rounds, static_cast<bool>(task.target.java),
+  const prover::Rules rules{rounds, static_cast<bool>(java_of(task.target)),
                             task.target.contracts.primitives};
   const ProofWork work = work_of_induction(task, effort);
   const prover::Proof proof = prover::prove_properties(program, rules, work.limits());

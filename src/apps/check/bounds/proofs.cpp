@@ -31,9 +31,9 @@ ProofWork work_of_proof(const task::Rung& rung, Effort effort) {
 
 /// An abstract model would answer in the place of such a method.
 bool has_unknown_of_jdk(const programs::Target& searched, const programs::Wanted& wanted) {
-  return std::ranges::any_of(wanted.unknown, [&](const std::string& pattern) {
+  return std::ranges::any_of(java_options(wanted).unknown, [&](const std::string& pattern) {
     return pattern.starts_with("java.") ||
-           std::ranges::any_of(searched.java.value().unknown, [&](const auto& u) {
+           std::ranges::any_of(java_of(searched).value().unknown, [&](const auto& u) {
              return classfile::is_of_the_runtime(u.owner) &&
                     lower::names_method(pattern, u.owner, u.method);
            });
@@ -43,7 +43,7 @@ bool has_unknown_of_jdk(const programs::Target& searched, const programs::Wanted
 /// Returns a kind of input that the search lacks with any amount of code. A proof would be of no use then, and so would its lowering.
 std::optional<std::string> lasting_gap(const programs::Target& searched) {
   for (std::string& gap : programs::gaps_beside_stubs(searched))
-    if (std::ranges::count(searched.java.value().assumed, gap) > 0) return std::move(gap);
+    if (std::ranges::count(java_of(searched).value().assumed, gap) > 0) return std::move(gap);
   return {};
 }
 
@@ -57,7 +57,7 @@ report::Proof described_proof(const prover::TargetProof& found) {
     const std::uint32_t offset = program[o.where].where.begin;
     const bool is_failure = o.kind != semantics::OutcomeKind::unsupported;
     all.emplace(program.source.file_at(offset), program.source.place(offset).line, is_failure,
-                subject_of(o, found.target->java.value()), is_failure ? o.where : syntax::ExprId{});
+                subject_of(o, java_of(*found.target).value()), is_failure ? o.where : syntax::ExprId{});
   }
   for (const auto& [file, line, is_failure, what, instruction] : all)
     proof.open.push_back({what, {.line = line, .text = {}, .file = file}, is_failure});
@@ -125,8 +125,8 @@ const Proofs::Found& Proofs::of(std::size_t at, const task::Rung& rung, Effort e
   kept.evidence = evidence_by_models(found, work.reached_by(found.proof));
   is_final = found.proof.is_complete() || found.proof.exhausted == prover::Exhausted::nothing;
   if (found.proof.why_not) return kept;
-  kept.grounds.grounds = found.target->java.value().grounds;
-  kept.grounds.reached = found.target->java.value().reached;
+  kept.grounds.grounds = java_of(*found.target).value().grounds;
+  kept.grounds.reached = java_of(*found.target).value().reached;
   return kept;
 }
 

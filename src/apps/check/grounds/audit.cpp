@@ -75,7 +75,7 @@ class Audit {
     if (!project_.has_all_entries()) return all;
     std::set<const classfile::Method*> ran, handed, inherited;
     for (const programs::Target& target : supply_.outlines().methods)
-      if (target.java) ran.insert(target.java->reached.begin(), target.java->reached.end());
+      if (java_of(target)) ran.insert(java_of(target)->reached.begin(), java_of(target)->reached.end());
     for (const analysis::HandedOut& object : handed_out(api_.calls()))
       for (const MethodPlace& m : object.methods) handed.insert(m.method);
     for (const MethodPlace& m : inherited_from_hidden(api_.calls())) inherited.insert(m.method);
@@ -161,7 +161,7 @@ class Audit {
     const auto target = supply_.of(at).code({});
     return !target ||
            std::ranges::any_of(target.value()->program.classes, [&](const syntax::Class& c) {
-             const auto& classes = target.value()->java->classes;
+             const auto& classes = java_of(*target.value())->classes;
              return !c.never_as.empty() && classes.contains(c.name) && classes.at(c.name) == name;
            });
   }
@@ -183,7 +183,7 @@ void audit(Supply& supply, const programs::TargetList& all, std::vector<verdict:
     return;
   Audit code(supply);
   for (std::size_t at = 0; at < supply.size(); ++at)
-    if (const auto& java = supply.outlines().methods[at].java)
+    if (const auto& java = java_of(supply.outlines().methods[at]))
       for (const std::string& sentence : code.of_entry(at, *java))
         tables[at].add(report::Gap{report::Gap::Kind::missing_input, sentence});
   // Only --inputs built gets here with methods that were left out, and its search has run them.

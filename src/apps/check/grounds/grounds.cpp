@@ -29,11 +29,11 @@ void include_subclasses(const programs::Targets& targets, std::vector<verdict::T
            java.entry_descriptor;
   };
   for (std::size_t n = 0; n < targets.methods.size(); ++n)
-    if (const auto& java = targets.methods[n].java)
+    if (const auto& java = java_of(targets.methods[n]))
       declared.emplace(key(java->entry_owner, *java), n);
   for (std::size_t n = 0; n < targets.methods.size(); ++n) {
-    if (!targets.methods[n].java) continue;
-    const lower::JavaNames& java = *targets.methods[n].java;
+    if (!java_of(targets.methods[n])) continue;
+    const lower::JavaNames& java = *java_of(targets.methods[n]);
     const auto base = java.entry_declared_in == java.entry_owner
                           ? declared.end()
                           : declared.find(key(java.entry_declared_in, java));
@@ -52,8 +52,8 @@ report::Grounds grounds_of(const programs::Targets& targets, const programs::Pro
   std::map<assumptions::Trust, std::set<std::string>> trusted;
   std::set<const classfile::Method*> reached;
   for (std::size_t n = 0; n < targets.methods.size(); ++n) {
-    if (!targets.methods[n].java) continue;
-    const lower::JavaNames& java = *targets.methods[n].java;
+    if (!java_of(targets.methods[n])) continue;
+    const lower::JavaNames& java = *java_of(targets.methods[n]);
     reached.insert(java.reached.begin(), java.reached.end());
     for (const assumptions::Used::Proved& fact : java.grounds.proved)
       grounds.proved.insert({fact.of, fact.predicate, fact.condition});

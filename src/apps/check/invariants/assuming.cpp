@@ -22,11 +22,11 @@ programs::Wanted with_invariants(programs::Wanted wanted,
                                  const std::vector<FoundInvariants>& found) {
   const auto text = read_text_file(wanted.program, TextKind::java, wanted.encoding);
   const bool promises = text && jml::has_contracts(text.value());
-  wanted.exits = promises ? jml::Exits::in_turn : jml::Exits::none;
+  java_options(wanted).exits = promises ? jml::Exits::in_turn : jml::Exits::none;
   wanted.is_ours = true;
   for (const FoundInvariants& of : found)
     for (const std::string& condition : of.conditions)
-      wanted.supposed.push_back({of.of.substr(of.of.rfind('.') + 1), condition});
+      java_options(wanted).supposed.push_back({of.of.substr(of.of.rfind('.') + 1), condition});
   return wanted;
 }
 
@@ -40,7 +40,7 @@ struct Named {
 Named named(const programs::TargetList& list, std::size_t at) {
   const auto target = list.target(at, {{task::Clock::time_point{}}});
   if (!target) return {};
-  const lower::JavaNames& names = *target.value()->java;
+  const lower::JavaNames& names = *java_of(*target.value());
   std::string_view method = names.entry_method;
   const bool has_contract = method.ends_with(jml::kContract);
   if (has_contract) method.remove_suffix(jml::kContract.size());

@@ -118,8 +118,8 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
                                               Used& used) {
   FoundInvariants made{.of = subject.shown};
   std::vector<Candidate>& kept = subject.candidates;
-  wanted.jml = jml::Null::by_default;
-  wanted.exits = jml::Exits::apart;
+  java_options(wanted).jml = jml::Null::by_default;
+  java_options(wanted).exits = jml::Exits::apart;
   wanted.is_ours = true;
   wanted.entry.clear();
   for (std::size_t rounds = 0; !kept.empty(); ++rounds) {
@@ -136,8 +136,8 @@ Result<FoundInvariants, std::string> found_of(programs::Wanted wanted, Subject s
                                 made);
       return made;
     }
-    wanted.supposed.clear();
-    for (const Candidate& c : kept) wanted.supposed.push_back({subject.type, c.text()});
+    java_options(wanted).supposed.clear();
+    for (const Candidate& c : kept) java_options(wanted).supposed.push_back({subject.type, c.text()});
     const auto targets = programs::list_targets(wanted, of_class, how->how.budget.timeout_seconds);
     if (!targets) return Failure{targets.error()};
     const auto checked = judged(targets.value(), *how);

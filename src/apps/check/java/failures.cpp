@@ -15,10 +15,10 @@ bool is_left_out(const programs::Target& target, const semantics::Outcome& outco
   using enum semantics::OutcomeKind;
   if (!ignored.contains(outcome.kind) || syntax::is_kept(target.program, outcome.where))
     return false;
-  if (outcome.kind != exception || !target.java) return true;
+  if (outcome.kind != exception || !java_of(target)) return true;
   const syntax::Program& program = target.program;
   const auto class_of = [&](semantics::OutcomeKind kind) {
-    return jvm::thrown_by(kind, program, *target.java, outcome.of);
+    return jvm::thrown_by(kind, program, *java_of(target), outcome.of);
   };
   const auto is_wanted_as = [&](semantics::OutcomeKind kind) {
     return !ignored.contains(kind) && class_of(kind) == class_of(exception);
@@ -33,9 +33,9 @@ bool is_left_out(const programs::Target& target, const semantics::Outcome& outco
 }
 
 std::map<std::string, std::string> inexact_functions(const programs::Target& target) {
-  if (!target.java) return {};
+  if (!java_of(target)) return {};
   std::map<std::string, std::string> functions;
-  for (const auto& unknown : target.java->unknown)
+  for (const auto& unknown : java_of(target)->unknown)
     if ((unknown.owner == "java/lang/StrictMath" || unknown.owner == "java/lang/Math") &&
         unknown.method != "random")
       functions.emplace(unknown.list, "Math." + unknown.method);
@@ -51,8 +51,8 @@ std::string invented_function(const programs::Target& target, const semantics::I
     if (e.type.kind != syntax::Type::Kind::object ||
         !std::holds_alternative<syntax::ReadField>(e.node))
       continue;
-    const auto name = target.java->classes.find(target.program[e.type.of].name);
-    if (name != target.java->classes.end() && functions.contains(name->second))
+    const auto name = java_of(target)->classes.find(target.program[e.type.of].name);
+    if (name != java_of(target)->classes.end() && functions.contains(name->second))
       return functions.at(name->second);
   }
   return {};

@@ -15,9 +15,9 @@ programs::Wanted beside_project(const programs::Project& project, const std::str
                  std::string(found.value()->bytes.begin(), found.value()->bytes.end()));
   programs::Wanted wanted = project.wanted();
   wanted.program = folder;
-  wanted.class_path = class_path;
-  wanted.more = wanted.exclude = {};
-  wanted.include = std::move(generated);
+  java_options(wanted).class_path = class_path;
+  wanted.more = java_options(wanted).exclude = {};
+  java_options(wanted).include = std::move(generated);
   for (std::string& method : wanted.assumed)
     if (method.find('.') == std::string::npos)
       method.insert(0, classfile::java_name(project.files()[0]) + ".");

@@ -29,8 +29,8 @@ bool is_file(const fs::path& path) {
 std::set<std::string> classes_beside_jdk(const programs::Targets& targets) {
   std::set<std::string> all;
   for (const programs::Target& target : targets.methods)
-    if (target.java)
-      for (const auto& [lowered, name] : target.java->classes)
+    if (java_of(target))
+      for (const auto& [lowered, name] : java_of(target)->classes)
         if (!classfile::is_of_the_runtime(name)) all.insert(name);
   return all;
 }
@@ -95,7 +95,7 @@ std::string file_name_of(const programs::TargetList& list, const std::string& ow
 
 void give_path(const programs::Project& project, const programs::Target& target,
                report::PlaceInSource& where) {
-  if (target.java && !project.is_single())
+  if (java_of(target) && !project.is_single())
     where.file = project.source_of(target, where.file, where.line);
 }
 
@@ -104,7 +104,7 @@ void give_path(const programs::Project& project, const programs::Target& target,
 std::set<std::string> library_classes(const programs::Targets& targets) {
   std::set<std::string> all;
   for (const programs::Target& target : targets.methods)
-    if (target.java && targets.java) all.merge(library_classes(*targets.java, target));
+    if (java_of(target) && targets.java) all.merge(library_classes(*targets.java, target));
   return all;
 }
 
@@ -112,7 +112,7 @@ std::set<std::string> library_classes(programs::JavaSubject& checked,
                                       const programs::Target& target) {
   std::set<std::string> all;
   std::optional<std::string> own;
-  for (const auto& [lowered, name] : target.java->classes) {
+  for (const auto& [lowered, name] : java_of(target)->classes) {
     if (classfile::is_of_the_runtime(name) || name == checked.name()) continue;
     const std::string archive = archive_of(checked.classes(), name);
     if (!archive.empty() && !own) own = archive_of(checked.classes(), checked.name());
@@ -125,7 +125,7 @@ std::set<std::string> library_classes(const programs::Project& project,
                                       const programs::Target& target) {
   if (project.is_single()) return library_classes(*project.subject(project.files()[0]), target);
   std::set<std::string> all;
-  for (const auto& [lowered, name] : target.java->classes)
+  for (const auto& [lowered, name] : java_of(target)->classes)
     if (!classfile::is_of_the_runtime(name) && !project.has(name) && !name.starts_with("heapsum/"))
       if (const auto found = project.class_path().find(name); found && found.value() != nullptr)
         all.insert(name);

@@ -68,8 +68,8 @@ semantics::InputHeap without_results(const programs::Target& target, semantics::
     for (semantics::InputValue& value : object.fields)
       if (const auto* held = std::get_if<semantics::ObjectIndex>(&value)) {
         const auto name =
-            target.java->classes.find(target.program[input.objects[held->index()].of].name);
-        if (name != target.java->classes.end() && functions.contains(name->second))
+            java_of(target)->classes.find(target.program[input.objects[held->index()].of].name);
+        if (name != java_of(target)->classes.end() && functions.contains(name->second))
           value = semantics::NullValue{};
       }
   return input;

@@ -16,7 +16,7 @@ namespace heapsum::check {
 programs::Entry entry_at(const Supply& supply, std::size_t method) {
   const programs::TargetList& list = supply.list();
   if (!list.project) return list.methods[method];
-  const auto& names = supply.outlines().methods[method].java;
+  const auto& names = java_of(supply.outlines().methods[method]);
   if (!names) return list.methods[method];
   const std::string& name = names->entry_method;
   return {names->entry_owner,

@@ -24,11 +24,11 @@ class Opinion {
   Opinion(const task::Task& task, const Java& java, const Beyond& beyond)
       : task_(task),
         program_(task.program()),
-        names_(*task.target.java),
+        names_(*java_of(task.target)),
         java_(java),
         beyond_(beyond),
         samples_(task::samples_of(task, {*beyond.opinion_on, beyond.accepted})),
-        places_(program_, task.target.java, java.libraries) {}
+        places_(program_, java_of(task.target), java.libraries) {}
 
   std::optional<report::Defect> first_failure(task::Reporter& reporter) {
     using End = jvm::Ending::Kind;
@@ -130,7 +130,7 @@ class Opinion {
   const Java& java_;
   const Beyond& beyond_;
   std::vector<task::Sample> samples_;
-  report::DescribedPlaces places_;
+  report::NamedPlaces places_;
 };
 
 }  // namespace

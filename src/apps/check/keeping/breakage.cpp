@@ -31,7 +31,7 @@ constexpr std::uint64_t kStepsOfEndless = 30'000;
 
 class BreakageWatch {
  public:
-  BreakageWatch(report::DescribedPlaces& places, ExprId assertion)
+  BreakageWatch(report::NamedPlaces& places, ExprId assertion)
       : places_(places), program_(places.program()), assertion_(assertion) {}
 
   void see(const guard::Terms& terms, const Config& c) {
@@ -166,7 +166,7 @@ class BreakageWatch {
         found_.writes.push_back(places_[write.at]);
   }
 
-  report::DescribedPlaces& places_;
+  report::NamedPlaces& places_;
   const syntax::Program& program_;
   const ExprId assertion_, call_ = syntax::kept_call(program_);
   StructurePrinter printer_{places_};
@@ -199,7 +199,7 @@ std::optional<std::uint64_t> start_of(const syntax::Program& program,
 
 }  // namespace
 
-std::optional<Breakage> breakage_of(report::DescribedPlaces& places,
+std::optional<Breakage> breakage_of(report::NamedPlaces& places,
                                     const semantics::InputHeap& input, ExprId assertion,
                                     std::uint64_t most_steps) {
   const syntax::Program& program = places.program();

@@ -11,7 +11,7 @@
 namespace heapsum::check {
 
 /// Returns nothing unless the run fails this assertion, or its invariant comes back to a state that it has had.
-std::optional<report::Breakage> breakage_of(report::DescribedPlaces& places,
+std::optional<report::Breakage> breakage_of(report::NamedPlaces& places,
                                             const semantics::InputHeap& input,
                                             syntax::ExprId assertion, std::uint64_t most_steps);
 

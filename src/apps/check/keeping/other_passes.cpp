@@ -186,7 +186,7 @@ class SmallSearches {
 }  // namespace
 
 std::vector<std::string> statics_of_doomed(const task::Task& task) {
-  if (!task.unfolded || !task.target.java || task.unfolded->plan->roles.doomed.empty()) return {};
+  if (!task.unfolded || !java_of(task.target) || task.unfolded->plan->roles.doomed.empty()) return {};
   const auto statics_read = [](const syntax::Program& program) {
     std::set<syntax::FieldSlot> all;
     for (const syntax::ExprId e : syntax::reached_code(program, program[program.entry].body))
@@ -202,7 +202,7 @@ std::vector<std::string> statics_of_doomed(const task::Task& task) {
   std::vector<std::string> names;
   for (const syntax::FieldSlot slot : statics_read(program))
     if (const lower::FieldOrigin java =
-            lower::origin_of(program, *task.target.java, *program.statics, slot);
+            lower::origin_of(program, *java_of(task.target), *program.statics, slot);
         !needed.contains(slot) && !java.owner.empty())
       names.push_back(fmt::format("{}.{}", classfile::java_name(java.owner), java.name));
   return names;
@@ -213,7 +213,7 @@ std::set<syntax::ExprId> code_for_other_passes(const task::Task& task, const Jav
   constexpr Work kWork = 200'000;
   if (!task.unfolded || beyond.opinion_on) return {};
   const syntax::Program& program = task.program();
-  const auto is_deferred = [&](syntax::ExprId e) { return task.target.deferred.contains(e); };
+  const auto is_deferred = [&](syntax::ExprId e) { return deferred_in(task.target).contains(e); };
   if (std::ranges::none_of(task.unfolded->plan->other_passes, [&](syntax::MethodId pass) {
         return std::ranges::any_of(syntax::reached_code(program, program[pass].body), is_deferred);
       }))

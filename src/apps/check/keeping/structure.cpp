@@ -164,7 +164,7 @@ class StructurePrinter::Walk {
   }
 
   StructurePrinter& printer_;
-  const report::DescribedPlaces& places_;
+  const report::NamedPlaces& places_;
   const guard::Terms& terms_;
   const semantics::Config& c_;
   ShownStructure all_;

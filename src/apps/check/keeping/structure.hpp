@@ -23,7 +23,7 @@ class StructurePrinter {
  public:
   using Roots = std::vector<std::pair<std::string, semantics::Value>>;
 
-  explicit StructurePrinter(const report::DescribedPlaces& places) : places_(places) {}
+  explicit StructurePrinter(const report::NamedPlaces& places) : places_(places) {}
 
   ShownStructure shown(const guard::Terms& terms, const semantics::Config& c, const Roots& roots);
   /// Returns the name of a node, and any other value as its holder's line has it.
@@ -35,7 +35,7 @@ class StructurePrinter {
  private:
   class Walk;
 
-  const report::DescribedPlaces& places_;
+  const report::NamedPlaces& places_;
   std::map<semantics::Location, std::string> names_;
   std::size_t old_nodes_ = 0, new_nodes_ = 0;
 };

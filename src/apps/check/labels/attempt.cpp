@@ -28,7 +28,7 @@ constexpr Work kWorkOfExpression = 2;
 std::string obstacle_in(const CheckedMethod& found, const programs::Target& target) {
   if (found.unsupported.empty()) return {};
   const auto where =
-      report::DescribedPlaces(target.program, target.java)[*found.unsupported.begin()];
+      report::NamedPlaces(target.program, java_of(target))[*found.unsupported.begin()];
   return fmt::format("{}: {}", report::shown(where), where.text);
 }
 

@@ -34,7 +34,7 @@ bool has_run(const programs::Entry& entry, const classfile::Method& m,
 }  // namespace
 
 void use_built_inputs(programs::Wanted& wanted, Settings& settings) {
-  wanted.has_lawful_elements = true;
+  java_options(wanted).has_lawful_elements = true;
   settings.has_built_inputs = true;
   settings.accepted = task::kAllBounds;
   settings.accepted.calls = true;
@@ -58,7 +58,7 @@ programs::Entry resolved_entry(const programs::TargetList& list, std::size_t at,
   if (list.project->wanted().entry.empty()) return list.methods[at];
   const auto target = list.target(at, {.budget = budget, .extent = {}});
   if (!target) return list.methods[at];
-  const lower::JavaNames& names = target.value()->java.value();
+  const lower::JavaNames& names = java_of(*target.value()).value();
   return {names.entry_owner, names.entry_method + names.entry_descriptor};
 }
 
@@ -321,7 +321,7 @@ void BuiltInputs::add_walks(const SearchedClass& searched, std::vector<Row>& row
 /// They go beyond the bounds, and into the members that the search left out. They support no verdict.
 void BuiltInputs::add_seeded_calls() {
   if (settings_.scans == nullptr || !settings_.has_second_opinion ||
-      !list_.project->wanted().unknown.empty())
+      !java_options(list_.project->wanted()).unknown.empty())
     return;
   settings_.scans->search(open_);
   for (const ReachedBug& bug : settings_.scans->bugs())

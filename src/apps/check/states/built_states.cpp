@@ -59,8 +59,8 @@ class BuiltStates {
     std::map<std::string, Structure> by_owner;
     for (std::size_t at = 0; at < checked.size(); ++at) {
       const programs::Target& outline = outlines_.methods[at];
-      if (!outline.java) continue;
-      const lower::JavaNames& names = *outline.java;
+      if (!java_of(outline)) continue;
+      const lower::JavaNames& names = *java_of(outline);
       const auto place =
           api_.hierarchy().method(names.entry_owner, names.entry_method, names.entry_descriptor);
       Structure& of = by_owner[callers::structure_of(api_, names.entry_owner)];

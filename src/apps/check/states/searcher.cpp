@@ -28,7 +28,7 @@ StateSearcher::StateSearcher(const programs::Project& project, const blame::Labe
 bool states_apply_to(const programs::Project& project, const std::string& owner) {
   // A class whose only annotation is @Nullable has nothing to check.
   const auto subject = project.subject(owner);
-  return project.wanted().unknown.empty() &&
+  return java_options(project.wanted()).unknown.empty() &&
          (!subject->has_contracts() || subject->clauses().empty());
 }
 

@@ -136,7 +136,7 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
     checked.needs_code = !checked.unsupported.empty();
     if (checked.needs_code) {
       checked.table =
-          verdict::unexplored(report::DescribedPlaces(target.program, target.java).entry(),
+          verdict::unexplored(report::NamedPlaces(target.program, java_of(target)).entry(),
                               "its invariant needs more code than the limits allow");
       return checked;
     }
@@ -148,7 +148,7 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
     add_proofs_of_searched(task, beyond, induction, reporter_, checked);
     search_other_passes(task, java, beyond, reporter_, checked);
   } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
-    go_on_with({verdict::unexplored(report::DescribedPlaces(target.program, target.java).entry(),
+    go_on_with({verdict::unexplored(report::NamedPlaces(target.program, java_of(target)).entry(),
                                     "memory ran out, and nothing is known of the method")},
                checked);
     checked.table.inherit(std::move(early), verdict::Table::Inherited::new_defects);
@@ -174,7 +174,7 @@ CheckedMethod Attempts::not_begun(std::size_t at) const {
 std::shared_ptr<jvm::Machine> Attempts::machine_of(const programs::Target& target) {
   const programs::Project* project = targets_.list().project.get();
   if (java_.machine == nullptr || project == nullptr) return nullptr;
-  const programs::JavaPlace& place = project->place_of(target.java->entry_owner);
+  const programs::JavaPlace& place = project->place_of(java_of(target)->entry_owner);
   if (place.class_path == project->place().class_path) return nullptr;
   const std::lock_guard lock(mutex_);
   if (place.class_path != other_class_path_)

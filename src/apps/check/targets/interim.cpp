@@ -39,7 +39,7 @@ void Interim::add(std::size_t at, const programs::Target& target,
   programs::Targets outline{
       .file = list_.file,
       .java = project != nullptr ? project->subject(list_.methods[at].owner) : list_.java};
-  outline.methods.push_back({.program = {}, .java = target.java, .encoding = target.encoding});
+  outline.methods.push_back({.program = {}, .origin = target.origin, .encoding = target.encoding});
   if (outline.java) label_all(outline, project, found);
   for (report::Defect& d : found.defects) {
     if (settings_.scans != nullptr) label_reached(*settings_.scans, d);

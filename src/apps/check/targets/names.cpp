@@ -53,7 +53,7 @@ std::string warnings_about(const programs::Project& project, const programs::Wan
       return is_name_of(name, fmt::format("{}.{}", owner, member));
     };
   };
-  for (const std::string& pattern : wanted.unknown)
+  for (const std::string& pattern : java_options(wanted).unknown)
     look_for("--unknown", pattern,
              [&](auto owner, auto m) { return lower::names_method(pattern, owner, m); });
   for (const std::string& method : wanted.assumed)
@@ -107,7 +107,7 @@ Complaints complaints(programs::TargetList& targets, const programs::Wanted& wan
                 "constructors\n"};
   const task::Limits& limits = settings.how.limits;
   if (targets.is_project()) return {.warnings = warnings_about(*targets.project, wanted, limits)};
-  if (wanted.assumed.empty() && wanted.unknown.empty() && wanted.regions.empty() &&
+  if (wanted.assumed.empty() && java_options(wanted).unknown.empty() && wanted.regions.empty() &&
       limits.scope.size() == limits.scope.count("*"))
     return {};
   const auto all = programs::all_targets(targets, wanted, settings.how.budget.timeout_seconds);

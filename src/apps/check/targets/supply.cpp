@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t kMostKeptExprs = 500'000;
 
 programs::Target outline_of(const programs::Target& target) {
-  const lower::JavaNames& java = *target.java;
+  const lower::JavaNames& java = *java_of(target);
   lower::JavaNames names;
   names.entry_owner = java.entry_owner;
   names.entry_declared_in = java.entry_declared_in;
@@ -22,7 +22,9 @@ programs::Target outline_of(const programs::Target& target) {
   names.reached = java.reached;
   for (const auto& [lowered, name] : java.classes)
     if (!classfile::is_of_the_runtime(name)) names.classes.emplace(lowered, name);
-  return {.program = {}, .java = std::move(names), .contracts = target.contracts};
+  programs::Target outline = programs::outline_with(std::move(names));
+  outline.contracts = target.contracts;
+  return outline;
 }
 
 }  // namespace
@@ -42,7 +44,7 @@ programs::TargetList::Made Supply::lowered(std::size_t at, const lower::Demand& 
     slots_[at].error = made.error();
     has_failed_ = true;
   }
-  if (made && list_.project && (!demand.budget.is_expired() || !outlines_.methods[at].java)) {
+  if (made && list_.project && (!demand.budget.is_expired() || !java_of(outlines_.methods[at]))) {
     outlines_.methods[at] = outline_of(*made.value());
     add_grounds(at, {});
   }
@@ -57,7 +59,8 @@ void Supply::add_grounds(std::size_t at, const lower::JavaNames& other) {
     to.reached.insert(from.reached.begin(), from.reached.end());
   };
   add(slots_[at].more_grounds, other);
-  if (auto& java = outlines_.methods[at].java) add(*java, slots_[at].more_grounds);
+  if (programs::Target& outline = outlines_.methods[at]; java_of(outline))
+    add(as_java(outline).names.value(), slots_[at].more_grounds);
 }
 
 void Supply::count(std::size_t at) {
@@ -96,8 +99,8 @@ std::string Supply::error() const {
 
 Supply::Note Supply::note(std::size_t at) const {
   Note note{slots_[at].code.extent(), {}, slots_[at].error};
-  if (!list_.project || !outlines_.methods[at].java) return note;
-  const lower::JavaNames& java = *outlines_.methods[at].java;
+  if (!list_.project || !java_of(outlines_.methods[at])) return note;
+  const lower::JavaNames& java = *java_of(outlines_.methods[at]);
   note.outline = {java.entry_owner,
                   java.entry_declared_in,
                   java.entry_method,
@@ -135,8 +138,8 @@ void Supply::adopt(std::size_t at, Note note) {
   for (const auto& [name, numbers] : outline.reached)
     if (const auto file = subject->classes().find(name); file && file.value() != nullptr)
       for (const std::size_t n : numbers) java.reached.insert(&file.value()->methods.at(n));
-  outlines_.methods[at] = {
-      .program = {}, .java = std::move(java), .contracts = std::move(outline.contracts)};
+  outlines_.methods[at] = programs::outline_with(std::move(java));
+  outlines_.methods[at].contracts = std::move(outline.contracts);
 }
 
 }  // namespace heapsum::check

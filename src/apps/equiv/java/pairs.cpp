@@ -154,10 +154,10 @@ class PairBuilder {
     start.unfit = syntax::Unfit::nothing;
     start.is_main = entry_.method.name == "<clinit>";
     start.makes_stubs = true;
-    start.unknown = merged_.wanted.unknown;
-    start.has_lawful_elements = merged_.wanted.has_lawful_elements;
+    start.unknown = java_options(merged_.wanted).unknown;
+    start.has_lawful_elements = java_options(merged_.wanted).has_lawful_elements;
     start.named_classes = merged_.wanted.named_classes;
-    start.implementations = merged_.wanted.implementations;
+    start.implementations = java_options(merged_.wanted).implementations;
     if (!now_->facts) {
       const std::vector<std::string> analysed = seeds(entry);
       wish_.on_work(kWorkOfClass * analysed.size());
@@ -494,9 +494,8 @@ class PairBuilder {
         !switches.empty() || !now_->lowered->unsupported.empty() ||
         std::ranges::any_of(java.lambdas, [](const auto& l) { return l.second.may_differ; });
     programs::Target both{.program = std::move(now_->lowered->program)};
-    both.java = std::move(names());
-    both.printing = now_->lowered->printing;
-    both.deferred = now_->deferred;
+    programs::JavaOrigin& origin = as_java(both);
+    origin = {std::move(names()), now_->lowered->printing, {}, now_->deferred};
     both.purpose = programs::Purpose::judge;
     for (std::size_t i = 0; i < merged_.wanted.assumed.size(); ++i)
       if (std::ranges::count(both.program.unfit, i) == 0)
@@ -504,9 +503,9 @@ class PairBuilder {
     if (entry_.method.name == "<init>")
       both.program.entry_called =
           entry_.method.owner.substr(entry_.method.owner.find_last_of("/$") + 1);
-    java.after = *both.java;
+    java.after = origin.names.value();
     if (entry_.two) {
-      both.program.entry_called = both.java->entry_method = entry_.two->before.name;
+      both.program.entry_called = origin.names->entry_method = entry_.two->before.name;
       java.after.entry_method = entry_.two->after.name;
       if (java.after.entry_is_static) java.after.entry_owner = entry_.two->after.owner;
     }

@@ -357,7 +357,7 @@ Pooled pooled_differences(const Versions& versions, const Sources& sources,
   const auto& [before, after] = pools;
   const programs::Wanted& wanted = sources.before;
   const bool is_unrestricted = settings.ignored.empty() && settings.compared == Compared::all &&
-                               wanted.assumed.empty() && wanted.unknown.empty();
+                               wanted.assumed.empty() && java_options(wanted).unknown.empty();
   // The calls that build an input run other methods than that of --entry.
   const bool are_walks_counted = settings.admits_all_calls && wanted.entry.empty();
   const Pooled none{

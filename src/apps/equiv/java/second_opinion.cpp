@@ -34,7 +34,7 @@ class Opinion {
     if (!jvm::is_own_ending(now) || !differ(was, now)) return {};
     task::Desk desk(task_);
     const Programs programs(pair_);
-    report::DescribedPlaces places(task_.program(), task_.target.java);
+    report::NamedPlaces places(task_.program(), java_of(task_.target));
     Schema schema(pair_, places.java(), context_.settings);
     const Workplace at{programs, context_.settings, desk, places, schema, context_.jvms};
     if (auto both = confirmed(at, sample.input, kStepsOfOpinion)) return std::move(both).value();

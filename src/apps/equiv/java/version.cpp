@@ -177,13 +177,13 @@ Result<ClassFiles, std::string> class_files(const Sources& sources,
   wanted.entry.clear();
   wanted.assumed.clear();
   wanted.purpose = programs::Purpose::judge;
-  wanted.all_classes = true;
+  java_options(wanted).all_classes = true;
   std::shared_ptr<programs::Project> project;
   for (const Side side : {Side::before, Side::after}) {
     if (side == Side::after) {
       wanted.program = sources.after;
       wanted.more = sources.after_more;
-      wanted.class_path = sources.after_class_path.value_or(wanted.class_path);
+      java_options(wanted).class_path = sources.after_class_path.value_or(java_options(wanted).class_path);
     }
     if (!wanted.program.empty()) {
       const auto opened = programs::Project::open(wanted);
@@ -199,7 +199,7 @@ Result<ClassFiles, std::string> class_files(const Sources& sources,
   if (!all.renamed.empty())
     if (std::string wrong = rename_classes(all, scratch + "/renamed"); !wrong.empty())
       return Failure{std::move(wrong)};
-  ignored.insert(ignored.end(), wanted.unknown.begin(), wanted.unknown.end());
+  ignored.insert(ignored.end(), java_options(wanted).unknown.begin(), java_options(wanted).unknown.end());
   ignored.push_back(sources.other_entry);
   all.renamed_members = paired_members(all, ignored);
   if (std::string wrong = rename_members(all, scratch + "/renamed"); !wrong.empty())

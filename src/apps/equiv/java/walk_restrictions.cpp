@@ -57,7 +57,7 @@ jvm::WalkRestrictions walk_restrictions(const Versions& versions, const programs
                                         const Settings& settings, BothApis apis) {
   jvm::WalkRestrictions all{.compares_only_results = settings.compared == Compared::result};
   for (callers::Api* api : {&apis.before, &apis.after}) {
-    if (!wanted.unknown.empty()) add_unknown_methods(*api, wanted.unknown, all.unknown);
+    if (!java_options(wanted).unknown.empty()) add_unknown_methods(*api, java_options(wanted).unknown, all.unknown);
     if (all.compares_only_results || !settings.ignored.empty())
       add_static_state(*api, versions, all.statics);
   }

@@ -154,7 +154,7 @@ jvm::WalkWish aimed_walks(const Versions& versions, const Settings& settings, ca
     if (distance == 0) wish.watched.insert(method.owner);
   if (!settings.has_built_inputs) return wish;
   programs::Wanted wanted{};
-  wanted.exclude = settings.excluded;
+  java_options(wanted).exclude = settings.excluded;
   const programs::Selection selection(wanted);
   calls::make_careful(wish, api, std::bind_front(&programs::Selection::excludes, &selection));
   return wish;

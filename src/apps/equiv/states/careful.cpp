@@ -16,7 +16,7 @@ bool counts_as_built(const ShownDifference& shown, const Versions& versions,
   const calls::Sequence& sequence = shown.sequence;
   const programs::Entry& entry = sequence.entry;
   programs::Wanted wanted{};
-  wanted.exclude = settings.excluded;
+  java_options(wanted).exclude = settings.excluded;
   const programs::Entry end = sequence.walk ? calls::entry_of(sequence.walk->calls.back()) : entry;
   const std::string method = shown.observer.value_or(end.method);
   const programs::Selection selection(wanted);

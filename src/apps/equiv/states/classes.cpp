@@ -77,7 +77,7 @@ class ClassChoice {
  private:
   static programs::Wanted wanted_without(const std::vector<std::string>& excluded) {
     programs::Wanted wanted{};
-    wanted.exclude = excluded;
+    java_options(wanted).exclude = excluded;
     return wanted;
   }
 

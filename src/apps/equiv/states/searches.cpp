@@ -34,7 +34,7 @@ class PairSearches {
         classes_(std::make_shared<classfile::ClassPath>(std::move(both))),
         api_(*classes_, {}, callers::Access::package) {
     place_.store = std::make_shared<lower::Store>(classes_);
-    wanted_.exclude = settings.excluded;
+    java_options(wanted_).exclude = settings.excluded;
   }
 
   BuiltRows rows(const Pooled& pooled, const std::function<void(const Row&)>& on_row) && {

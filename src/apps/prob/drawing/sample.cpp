@@ -178,7 +178,7 @@ Result<Drawn, std::string> drawn(const programs::Target& target, const SampleSet
   if (made.shown.all == 0 || !missing.empty()) return made;
   Drawing drawing(inquiry, desk.terms(), completions, dice);
   draw(shares_of_sizes(inquiry, by_size), reservoir, settings.count, drawing, dice, made);
-  const report::DescribedPlaces places(program, inquiry.task.target.java);
+  const report::NamedPlaces places(program, java_of(inquiry.task.target));
   for (const semantics::InputHeap& input : made.inputs)
     made.shown.inputs.push_back(report::describe(places, input));
   return made;

@@ -27,8 +27,8 @@ class Additions {
     const bool is_done = calls_.done.contains(entry_of(target));
     if (is_done && (test.is_forged || !test.is_defect())) return false;
     const java::Scenario scenario =
-        java::scenario_of(java::JavaView(target.program, *target.java), test.input);
-    const auto call = jvm::call_lines(scenario, *target.java);
+        java::scenario_of(java::JavaView(target.program, *java_of(target)), test.input);
+    const auto call = jvm::call_lines(scenario, *java_of(target));
     const auto goals = call && !patience_.is_late()
                            ? jvm::goals_of(java_, call.value(), class_, patience_)
                            : std::nullopt;

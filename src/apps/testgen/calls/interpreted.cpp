@@ -91,7 +91,7 @@ std::optional<CallTest> recorded_test(callers::Api& api, const drivers::Drivers&
   const calls::Sequence sequence =
       calls::sequence_of({wish.owner, wish.method}, wish, driver.value());
   const auto run = interpreted(*target, sequence, file, api);
-  if (!run || !is_deterministic(api, *target->java)) return {};
+  if (!run || !is_deterministic(api, *java_of(*target))) return {};
   CallTest test{sequence.entry, calls::asserting(sequence, *run, api, calls::Thrown::is_expected),
                 run->goals};
   const std::string method = calls::goal_of(sequence.entry);

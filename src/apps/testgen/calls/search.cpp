@@ -37,8 +37,8 @@ bool are_calls_wanted(const programs::TargetList& list, const Settings& settings
     return false;
 
   const programs::Wanted& wanted = list.project->wanted();
-  return wanted.assumed.empty() && wanted.unknown.empty() && wanted.regions.empty() &&
-         wanted.implementations.empty() && !wanted.is_library_raw &&
+  return wanted.assumed.empty() && java_options(wanted).unknown.empty() && wanted.regions.empty() &&
+         java_options(wanted).implementations.empty() && !java_options(wanted).is_library_raw &&
          settings.how.limits.symbolic_null && settings.how.limits.symbolic_alias &&
          !classfile::is_of_the_runtime(list.java->name()) && !list.java->is_symbolic_main();
 }
@@ -333,7 +333,7 @@ std::shared_ptr<CallTests> given_tests(const std::vector<java::TestMethod>& sour
 }
 
 Entry entry_of(const programs::Target& target) {
-  return {target.java->entry_owner, target.java->entry_method + target.java->entry_descriptor};
+  return {java_of(target)->entry_owner, java_of(target)->entry_method + java_of(target)->entry_descriptor};
 }
 
 bool has_tests(const CallTests* calls) { return calls != nullptr && !calls->tests.empty(); }

@@ -23,11 +23,11 @@ using classfile::FieldType;
 
 java::Scenario scenario_of(const programs::Target& target, const Test& test) {
   const syntax::Program& program = target.program;
-  const java::JavaView view(program, *target.java);
+  const java::JavaView view(program, *java_of(target));
   java::Scenario scenario = java::scenario_of(view, test.input);
   if (test.is_defect())
     scenario.outcome = {java::Outcome::Kind::throws,
-                        jvm::thrown_by(test.ran.kind, program, *target.java, test.ran.thrown)};
+                        jvm::thrown_by(test.ran.kind, program, *java_of(target), test.ran.thrown)};
   else if (test.ran.result)
     scenario.outcome.result = java::value_of(
         *test.ran.result, java::kind_of(program[program.entry].result.resolved.kind));

@@ -74,7 +74,7 @@ class JavaWriting {
  private:
   std::string name(std::size_t method, const Test& t) const { return method_name(view(method), t); }
   JavaMethod view(std::size_t m) const {
-    return {&targets_.methods[m].program, &*targets_.methods[m].java, {}, &targets_.methods[m]};
+    return {&targets_.methods[m].program, &*java_of(targets_.methods[m]), {}, &targets_.methods[m]};
   }
 
   JavaTests beside_calls(const JavaTests& all) {
@@ -151,7 +151,7 @@ class JavaWriting {
 
   /// Fields may say what no calls make, which only --raw-library asks for.
   [[nodiscard]] Collections exactly(std::size_t method) const {
-    return targets_.methods[method].java->are_collections_built ? Collections::by_exact_calls
+    return java_of(targets_.methods[method])->are_collections_built ? Collections::by_exact_calls
                                                                 : Collections::by_fields;
   }
 
@@ -188,7 +188,7 @@ class JavaWriting {
     };
     for (std::size_t m = 0; m < methods_.size(); ++m)
       if (!methods_[m].tests.empty() &&
-          std::ranges::any_of(targets_.methods[m].java->classes, has_drawn_order))
+          std::ranges::any_of(java_of(targets_.methods[m])->classes, has_drawn_order))
         return Orders::several;
     return Orders::any;
   }
@@ -256,7 +256,7 @@ std::vector<GeneratedFile> interim_java_files(const programs::Targets& targets,
   std::vector<JavaMethod> all;
   for (const auto& [target, tests] : methods) {
     JavaMethod& m =
-        all.emplace_back(JavaMethod{&target->program, &*target->java, tests, target.get()});
+        all.emplace_back(JavaMethod{&target->program, &*java_of(*target), tests, target.get()});
     for (Test& t : m.tests) t.name += numbers.suffix_of(method_name(m, t));
   }
   std::vector<GeneratedFile> files;

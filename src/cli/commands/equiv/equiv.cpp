@@ -33,7 +33,7 @@ namespace {
 using options::EquivFormat;
 
 const std::string& tested_class(const equiv::Counterexample& one) {
-  return one.sequence ? one.sequence->of : one.target->java->entry_owner;
+  return one.sequence ? one.sequence->of : java_of(*one.target)->entry_owner;
 }
 
 /// The differences of one class. Those of seeded calls are the body of a test already.
@@ -60,8 +60,8 @@ Result<testgen::WrittenTests, std::string> tests_on(const programs::JavaPlace& v
   constexpr std::uint64_t kMostSteps = 10'000'000;
   programs::Wanted wanted{};
   wanted.program = classfile::java_name(all.of);
-  wanted.class_path = version.class_path;
-  wanted.jdk = version.home;
+  java_options(wanted).class_path = version.class_path;
+  java_options(wanted).jdk = version.home;
   auto subject = programs::JavaSubject::open(wanted);
   if (!subject) return Failure{subject.error()};
   programs::Targets targets{.java = std::move(subject).value()};

@@ -11,7 +11,7 @@
 
 #include "../../budget/run_budget.hpp"
 #include "../../exit_codes.hpp"
-#include "../../input.hpp"
+#include "profile.hpp"
 #include "../../interrupt.hpp"
 #include "../../outputs.hpp"
 #include "../../progress.hpp"
@@ -30,7 +30,7 @@ report::Decimals decimals_of(const options::Prob& options) {
 void write_page(const report::Probabilities& found, const programs::Target& target,
                 report::Decimals decimals, std::ostream& out) {
   report::Page page(out, found.of.entry, view::sources(target));
-  page.add(found, decimals);
+  report::add_to(page, found, decimals);
   page.end();
 }
 

@@ -2,7 +2,7 @@
 #include <heapsum/apps/prob/profile.hpp>
 #include <heapsum/base/text_file.hpp>
 
-#include "../../input.hpp"
+#include "profile.hpp"
 
 namespace heapsum::cli {
 

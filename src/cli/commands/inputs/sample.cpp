@@ -10,7 +10,7 @@
 
 #include "../../budget/run_budget.hpp"
 #include "../../exit_codes.hpp"
-#include "../../input.hpp"
+#include "profile.hpp"
 #include "../../interrupt.hpp"
 #include "../../outputs.hpp"
 #include "../../progress.hpp"

@@ -87,7 +87,7 @@ int write_views(programs::TargetList list, const programs::Targets& targets,
       hand_over(found->findings, Findings::whole);
     }
     if (page) {
-      page->add(found->findings,
+      report::add_to(*page, found->findings,
                 testgen::tests_of_counterexamples(found->on_page, found->findings.defects));
       page->end();
     } else {

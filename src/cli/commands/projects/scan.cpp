@@ -13,6 +13,7 @@
 #include <heapsum/programs/build_sources.hpp>
 
 #include "../../budget/run_budget.hpp"
+#include "../../baseline.hpp"
 #include "../../colours.hpp"
 #include "../../exit_codes.hpp"
 #include "../../interrupt.hpp"
