@@ -44,7 +44,7 @@ class Recording : public guard::Oracle {
 };
 
 void questions(benchmark::State& state, const char* file, const char* entry, std::uint32_t k) {
-  const auto targets = programs::targets_of({file, entry, {}, {}, {}}, "", 0);
+  const auto targets = programs::targets_of({file, entry, {}}, "", 0);
   if (!targets) return state.SkipWithError(targets.error().c_str());
   guard::Terms terms;
   Recording recording(terms);

@@ -152,6 +152,7 @@ TEST_F(JavaSets, AnObjectInputNeedsAllCodeOnlyIfAPathTestsItsClass) {
 })");
   const auto size_of = [&](const std::string& entry) {
     programs::Wanted wanted;
+    programs::use_java(wanted);
     wanted.program = file;
     wanted.entry = entry;
     return task::read_for(wanted, {}).value().program.exprs.size();

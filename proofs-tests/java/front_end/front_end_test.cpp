@@ -79,6 +79,7 @@ TEST(FrontEnds, AForEachLoopNamesItsArrayAndKeepsItsFingerprint) {
 
 TEST(FrontEnds, RunLowersOnlyWhatIsNearItsPaths) {
   programs::Wanted wanted;
+  programs::use_java(wanted);
   wanted.program = root() / kMixed;
   wanted.entry = "rarelyFormats";
   EXPECT_LT(task::read_for(wanted, {}).value().program.exprs.size() * 5,

@@ -54,6 +54,12 @@ std::map<std::string, std::vector<Live>> by_subject(const std::string& output) {
   return all;
 }
 
+programs::Target target_of(lower::Lowered lowered) {
+  programs::Target target{.program = std::move(lowered.program)};
+  as_java(target).names = std::move(lowered.names);
+  return target;
+}
+
 class LoweredMethod {
  public:
   LoweredMethod(classfile::ClassPath& classes, lower::Lowered lowered)

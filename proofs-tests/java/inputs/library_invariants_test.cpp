@@ -75,6 +75,7 @@ TEST_P(LibraryInvariants, AdmitWhatRandomCallsMake) {
   const Kind kind = kinds()[GetParam()];
   const ScratchFolder folder;
   programs::Wanted wanted;
+  programs::use_java(wanted);
   wanted.entry = "step";
   wanted.program =
       folder.write("Maker.java", fmt::format(R"(import java.math.*; import java.util.*;

@@ -5,6 +5,7 @@
 #include <heapsum/report/writers.hpp>
 
 #include "grounds/grounds.hpp"
+#include "defect_json.hpp"
 #include "json_parts.hpp"
 #include "text/kept_text.hpp"
 
