@@ -47,12 +47,12 @@ std::vector<ReportWish> wishes(const CLI::App& check, const CheckFlags& flags) {
   if (given || !flags.quiet || flags.format != ReportKind::text)
     all.insert(all.begin(), {given.value_or(flags.format), flags.output});
   else if (!flags.output.empty())
-    warn("--output", "ignored: with -q there is nothing to write to it");
-  return last_for_each_file(all);
+    refuse_as_needless("--output", "with -q there is nothing to write to it");
+  check_one_for_each_file(all);
+  return all;
 }
 
 void read_k(const std::string& given, check::Settings& into) {
-  if (is_ignored_as_empty("--k", given)) return;
   into.raised.heaps = given == "auto";
   if (into.raised.heaps) return;
   into.how.limits.k = read_depth(given, "auto, none");

@@ -79,7 +79,7 @@ void add_k(CLI::App& command, task::Limits& into) {
       .add_option_function<std::string>(
           "--k",
           [&into](const std::string& given) {
-            if (!is_ignored_as_empty("--k", given)) into.k = read_depth(given, "the word none");
+            into.k = read_depth(given, "the word none");
           },
           kHelpOfK)
       ->type_name("N|none");
@@ -105,7 +105,6 @@ void add_budget(CLI::App& command, task::Budget& into) {
           .add_option_function<std::string>(
               "--timeout",
               [&into](const std::string& given) {
-                if (is_ignored_as_empty("--timeout", given)) return;
                 into.timeout_seconds = read_seconds("--timeout", given);
               },
               "Stop after this many seconds; 0 means no limit (default 60; none with --max-work)")
@@ -169,7 +168,7 @@ CLI::Option* add_text(CLI::App& command, const std::string& names, std::string& 
       .add_option_function<std::string>(
           names,
           [&into, name](const std::string& given) {
-            if (!is_ignored_as_empty(name, given)) into = given;
+            into = nonempty(name, given);
           },
           text)
       ->type_name(kind);

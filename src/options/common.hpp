@@ -79,10 +79,10 @@ void add_bounds(CLI::App& command, task::Settings& into);
 /// Of these, --scope, --max-array-length; --timeout, --max-work, --max-memory.
 void add_sizes(CLI::App& command, task::Limits& into);
 void add_budget(CLI::App& command, task::Budget& into);
-/// An option that is ignored with a warning where it has no effect. `obstacle` says why, or nothing; it may look at
+/// Refuses an option where it has no effect. `obstacle` says why, or nothing; it may look at
 /// what options that are added to the command before this one have filled in.
-void ignored_unless(CLI::Option* option, const std::function<std::string()>& obstacle);
-/// An option that takes a text; an empty one is ignored with a warning.
+void refuse_if(CLI::Option* option, const std::function<std::string()>& obstacle);
+/// An option that takes a text; an empty one is refused.
 CLI::Option* add_text(CLI::App& command, const std::string& names, std::string& into,
                       const std::string& text, const std::string& kind);
 /// Which of many are written: none, all, or the first N.

@@ -40,7 +40,7 @@ void add_limits(CLI::App& command, task::Limits& into) {
               "row\npath: either side, on the whole path")
           ->type_name("nested|path")
           ->check(one_of({"nested", "path"}));
-  ignored_unless(way, [&into] {
+  refuse_if(way, [&into] {
     return into.branch_bound ? "" : "there is no branch bound\n  hint: --branch-bound N sets one";
   });
 }

@@ -115,9 +115,13 @@ void warn(const std::string& option, const std::string& why) {
   fmt::print(stderr, "heapsum: warning: {}: {}\n", option, why);
 }
 
-bool is_ignored_as_empty(const std::string& option, const std::string& value) {
-  if (value.empty()) warn(option, "ignored: the value is empty");
-  return value.empty();
+void refuse_as_needless(const std::string& option, const std::string& why) {
+  throw CLI::ValidationError(fmt::format("{} has no effect: {}", option, why));
+}
+
+const std::string& nonempty(const std::string& option, const std::string& value) {
+  if (value.empty()) throw CLI::ValidationError(option + ": the value is empty");
+  return value;
 }
 
 }  // namespace heapsum::options

@@ -19,9 +19,11 @@ std::string mistake_in(const CLI::App& app, const std::vector<std::string>& give
 /// Says that `word` is not a command of `app`, and suggests one.
 std::string unknown_command(const CLI::App& app, const std::string& word);
 
-/// Tells the user on standard error that an option is ignored or not taken as written. The command goes on.
+/// Tells the user on standard error that an option may not do what was meant. The command goes on.
 void warn(const std::string& option, const std::string& why);
-/// Warns of an empty value, which stands for an option that is not given.
-bool is_ignored_as_empty(const std::string& option, const std::string& value);
+/// Throws the CLI::ValidationError for an option that would have no effect.
+[[noreturn]] void refuse_as_needless(const std::string& option, const std::string& why);
+/// Returns the value, and throws a CLI::ValidationError if it is empty.
+const std::string& nonempty(const std::string& option, const std::string& value);
 
 }  // namespace heapsum::options

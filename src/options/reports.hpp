@@ -47,14 +47,10 @@ std::optional<Kind> take_main_format(std::vector<Report<Kind>>& reports,
 }
 
 template <typename Kind>
-std::vector<Report<Kind>> last_for_each_file(const std::vector<Report<Kind>>& all) {
-  std::vector<Report<Kind>> last;
-  for (const Report<Kind>& one : all) {
-    if (std::erase_if(last, [&](const Report<Kind>& other) { return other.file == one.file; }) > 0)
-      warn("--report", fmt::format("two reports go to {}; only the last is written", one.file));
-    last.push_back(one);
-  }
-  return last;
+void check_one_for_each_file(const std::vector<Report<Kind>>& all) {
+  for (const Report<Kind>& one : all)
+    if (std::ranges::count(all, one.file, &Report<Kind>::file) > 1)
+      throw CLI::ValidationError(fmt::format("--report: two reports go to {}", one.file));
 }
 
 /// Adds --report alone. `take` gets all its values.
@@ -102,7 +98,8 @@ void add_reports(CLI::App& command, Options& into, const std::map<std::string, K
     if (std::ranges::count(reports, into.output, &Report<Kind>::file) > 0)
       throw CLI::ValidationError(
           fmt::format("--report: the result goes to {} already", into.output));
-    into.reports = last_for_each_file(reports);
+    check_one_for_each_file(reports);
+    into.reports = std::move(reports);
   });
   watch_extension(command, kinds);
 }

@@ -36,7 +36,7 @@ void add_list(CLI::App& command, bool& into) {
                    "Only list the unsupported code that a Java program can reach");
 }
 
-/// Nothing is explored with --list-unsupported: what belongs to an exploration is ignored beside it.
+/// Nothing is explored with --list-unsupported: what belongs to an exploration is refused beside it.
 void check_list(const CLI::App& run, AddSource add_source) {
   CLI::App lower;
   Lower unused;
@@ -49,7 +49,7 @@ void check_list(const CLI::App& run, AddSource add_source) {
   for (const CLI::Option* option : run.get_options())
     if (!option->empty() && option->get_name() != "--color" &&
         lower.get_option_no_throw(option->get_name()) == nullptr)
-      warn(option->get_name(), "ignored: --list-unsupported explores nothing" + hint);
+      refuse_as_needless(option->get_name(), "--list-unsupported explores nothing" + hint);
 }
 
 /// The program of a Java class that says no entry is its main, and runs as `java` runs it.
@@ -62,18 +62,18 @@ void check_main(const CLI::App& run, const Run& o) {
   if (is_main && o.how.merge != explore::Merge::none)
     throw CLI::ValidationError("--merge: main is run as java runs it, with one input");
   if (is_main && run.count("--mode") > 0 && o.how.mode.policy != semantics::PolicyName::concrete)
-    warn("--mode",
-         "ignored: main is run as java runs it, with one input\n  hint: --entry C.m "
+    refuse_as_needless("--mode",
+         "main is run as java runs it, with one input\n  hint: --entry C.m "
          "explores method m of class C");
 }
 
-/// A concrete run has its input: what bounds or restricts unknown ones gets a warning.
+/// A concrete run has its input: what bounds or restricts unknown ones is refused.
 void check_concrete(const CLI::App& run, const Run& o) {
   if (!is_java_main(o) && o.how.mode.policy != semantics::PolicyName::concrete) return;
   for (const char* option : {"--k", "--scope", "--max-array-length", "--max-string-length",
                              "--no-symbolic-null", "--no-symbolic-alias"})
     if (run.count(option) > 0)
-      warn(option, "a concrete run has one input, and nothing in it is symbolic");
+      refuse_as_needless(option, "a concrete run has one input, and nothing in it is symbolic");
 }
 
 void add_exploration(CLI::App& run, Run& into) {
@@ -150,19 +150,12 @@ void check_cases(const CLI::App& run, Run& o) {
 }
 
 /// Paths are streamed to a page as they are found, and to one page only.
-void keep_one_page(Run& o) {
+void check_one_page(const Run& o) {
   bool has_page = o.format == Format::html;
-  std::vector<Report<Format>> written;
-  for (Report<Format>& report : o.reports) {
-    const bool is_page = report.kind == Format::html;
-    if (is_page && has_page)
-      warn("--report",
-           fmt::format("ignored: run writes one page only, so {} is not written", report.file));
-    else
-      written.push_back(std::move(report));
-    has_page = has_page || is_page;
-  }
-  o.reports = std::move(written);
+  for (const Report<Format>& report : o.reports)
+    if (report.kind == Format::html && std::exchange(has_page, true))
+      throw CLI::ValidationError(
+          fmt::format("--report: run writes one page only, so it cannot write {} too", report.file));
 }
 
 void check_smt(const Run& o) {
@@ -190,14 +183,14 @@ void check_run(const CLI::App& run, Run& o) {
   check_merge(o.how);
   check_cases(run, o);
   check_contracts(o.what, o.how);
-  keep_one_page(o);
+  check_one_page(o);
   if (is_written_as(o, Format::smt2)) check_smt(o);
   if (o.is_brief && !is_written_as(o, Format::json))
-    warn("--brief", "ignored: no report is in JSON\n  hint: add --format json");
+    refuse_as_needless("--brief", "no report is in JSON\n  hint: add --format json");
   if (o.how.budget.max_paths == 0) warn("--max-paths", "0 stops before the first path");
   if (o.wish.only_path && o.is_quiet())
-    warn("--path", "ignored: -q and --paths none show no path");
-  else if (o.wish.only_path && (o.wish.first || !o.wish.excluded))
+    refuse_as_needless("--path", "-q and --paths none show no path");
+  if (o.wish.only_path && (o.wish.first || !o.wish.excluded))
     throw CLI::ValidationError("--path and --paths exclude each other");
   if (!o.heap.empty() && o.how.mode.policy != semantics::PolicyName::concrete)
     throw CLI::ValidationError("--heap needs --mode concrete");

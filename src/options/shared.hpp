@@ -14,7 +14,7 @@ namespace heapsum::options {
 void add_program(CLI::App& command, programs::Wanted& into);
 /// An option that is refused with a Javalite program.
 void only_for_java(CLI::Option* option, const programs::Wanted& what);
-void ignored_unless_java(CLI::Option* option, const programs::Wanted& what);
+
 /// No given option bounds the inputs or assumes something about them.
 bool admits_all_calls(const CLI::App& command);
 /// The same, apart from --assume-method and --unknown.

@@ -49,7 +49,7 @@ void add_show(CLI::App& show, Show& into) {
       add_text(show, "--jdk", into.jdk,
                "Use the JDK in DIR (default: JAVA_HOME, or that of java on PATH)", "DIR");
   for (CLI::Option* option : {class_path, jdk})
-    ignored_unless(option, [&into] {
+    refuse_if(option, [&into] {
       return into.is_file() ? fmt::format(
                                   "it says where classes are looked up, and {} is a file\n"
                                   "  hint: show also takes the name of a class, such as p.C",

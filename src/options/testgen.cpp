@@ -54,10 +54,10 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
              "Write a test for each path, a few tests that take each branch, or a test for "
              "each defect "
              "(default branches)");
-  ignored_unless_java(add_choice(testgen, "--junit", into.how.junit, kJUnits,
+  only_for_java(add_choice(testgen, "--junit", into.how.junit, kJUnits,
                                  "Write Java tests for JUnit 4 or 5 (default 4)"),
                       into.what);
-  ignored_unless_java(add_choice(testgen, "--defects", into.how.defects, kExpected,
+  only_for_java(add_choice(testgen, "--defects", into.how.defects, kExpected,
                                  "Choose whether the Java test of a defect expects the exception "
                                  "or fails because of it (default expect)"),
                       into.what);

@@ -105,17 +105,13 @@ void write_csv(Comparisons all, std::ostream& out) {
   Comparison joined;
   for (const Comparison& c : all)
     joined.rows.insert(joined.rows.end(), c.rows.begin(), c.rows.end());
-  // Columns keep their positions, so the stages of deferred sets come last.
-  const std::vector<std::string> last{"closure", "cases", "search", "relaxation"};
-  std::vector<std::string> names = answerers(joined);
-  for (const std::string& stage : last) std::erase(names, stage);
+  const std::vector<std::string> names = answerers(joined);
   std::vector<std::string> title = heading(names);
   if (all.front().repeat)
     title.insert(title.end(), {"runs", "cpu_seconds_median", "cpu_seconds_min", "cpu_seconds_max"});
   const bool has_scope = all.size() > 1 && !all.front().options.scope.empty();
   if (has_scope) title.emplace_back("scope");
-  const std::size_t first_of_last = title.size();
-  for (const std::string& stage : last) title.push_back("questions_" + stage);
+  const std::size_t filled = title.size();
   if (all.front().estimates)
     title.insert(title.end(), {"estimated_paths", "estimate_kind", "estimate_relative_error",
                                "estimate_to_summary"});
@@ -124,11 +120,8 @@ void write_csv(Comparisons all, std::ostream& out) {
   for (const Comparison& c : all)
     for (const ComparisonRow& row : c.rows) {
       std::vector<std::string> cells = cells_of(c, row, names);
-      cells.resize(first_of_last);
+      cells.resize(filled);
       if (has_scope) cells.back() = scope_text(c);
-      for (const std::string& stage : last)
-        cells.push_back(row.figures ? std::to_string(count_of(row.figures->stats.queries, stage))
-                                    : "");
       if (c.estimates) std::ranges::move(estimate_cells(c, row), std::back_inserter(cells));
       cells.insert(cells.end(), {row.name(), configuration_of(c, row)});
       write_line(cells, out);

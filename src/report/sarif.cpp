@@ -50,17 +50,6 @@ class Log {
     return d.thrown_at && d.cause && d.cause->thrown.empty() ? *d.thrown_at : d.where;
   }
 
-  /// The fingerprint of earlier releases, which numbered all properties with the same expression.
-  std::string property_fingerprint(const Defect& d) const {
-    const auto before = std::ranges::count_if(f_.properties, [&](const Property& p) {
-      return p.kind == d.kind && p.where.file == keyed(d).file &&
-             p.where.stable_text() == keyed(d).stable_text() &&
-             std::tie(p.where.line, p.where.column) < std::tie(keyed(d).line, keyed(d).column);
-    });
-    return hash_of(
-        fmt::format("{}|{}|{}|{}", rule_id(d.kind), keyed(d).file, keyed(d).stable_text(), before));
-  }
-
   static std::string kind_of(const Defect& d) {
     return d.is_endless_loop() || d.is_of_law() ? title(d) : std::string(word(d.kind));
   }
@@ -93,13 +82,12 @@ class Log {
                           .level = d.unconfirmed.empty() ? "error" : "none",
                           .message = summary(d),
                           .at = {{path, d.where.line, d.where.column}},
-                          .fingerprints = {{"property/v1", property_fingerprint(d)},
-                                           {"defect/v1", fingerprint(subject)}},
+                          .fingerprints = {{"defect/v1", fingerprint(subject)}},
                           .flow = flow(d),
                           .label = d.label ? word(*d.label) : ""};
     if (d.is_warning) all.level = "warning";
     if (d.fingerprint.empty()) return all;
-    // A scan has no properties to number.
+    // A finding of scan is known by its own fingerprint alone.
     if (f_.properties.empty()) all.fingerprints.clear();
     all.fingerprints.emplace("finding/v1", d.fingerprint);
     return all;

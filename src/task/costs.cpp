@@ -11,11 +11,9 @@ namespace heapsum::task {
 report::Stats costs_of(const syntax::Program& program, const solver::Stats& asked,
                        const semantics::RuleCounts& fired) {
   report::Stats stats;
-  // Version 1 of the reports has the stage "cache".
   stats.queries = {{"total", asked.queries},
                    {"syntactic", asked.syntactic},
                    {"model", asked.model},
-                   {"cache", 0},
                    {"sat", asked.sat},
                    {"orders", asked.orders},
                    {"parts", asked.parts},

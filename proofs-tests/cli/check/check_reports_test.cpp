@@ -52,7 +52,7 @@ TEST(Check, SarifHasWhatItMustHave) {
     const json& at = result["locations"][0]["physicalLocation"];
     EXPECT_EQ(at["artifactLocation"]["uri"], "examples/lists/contains.javalite");
     EXPECT_GE(at["region"]["startLine"], 1);
-    EXPECT_TRUE(prints.insert(result["partialFingerprints"]["property/v1"]).second);
+    EXPECT_TRUE(prints.insert(result["partialFingerprints"]["defect/v1"]).second);
     EXPECT_EQ(result.contains("codeFlows"), result["kind"] == "fail");
     ++kinds[result["kind"]];
   }
@@ -65,7 +65,7 @@ TEST(Check, FingerprintsOutliveAChangeOfLines) {
   const auto print = [&](const std::string& text) {
     const ScratchFile file(text);
     const ToolRun run = heapsum({"check", file.name(), "--report", "sarif"});
-    return json::parse(run.out)["runs"][0]["results"][0]["partialFingerprints"]["property/v1"];
+    return json::parse(run.out)["runs"][0]["results"][0]["partialFingerprints"]["defect/v1"];
   };
   EXPECT_EQ(print(program(body)), print("; a line more\n" + program(body)));
   EXPECT_NE(print(program(body)), print(program("(assert (i != 8))")));

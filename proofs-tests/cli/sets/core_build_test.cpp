@@ -45,7 +45,7 @@ TEST(CoreBuild, RecommendsNoCommandThatItLacks) {
   }
   EXPECT_TRUE(says(core("--help"), "./dev build"));
   const ToolRun list = core("run examples/lists/contains.javalite --list-unsupported --stats");
-  EXPECT_TRUE(says(list, "--stats: ignored"));
+  EXPECT_TRUE(says(list, "--stats has no effect"));
   EXPECT_FALSE(says(list, "lower"));
 }
 

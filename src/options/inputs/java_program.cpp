@@ -56,12 +56,12 @@ void add_source(CLI::App& command, programs::Wanted& into) {
       command.add_option("--class-path", java_options(into).class_path,
                          "Look for further classes of a Java program in these folders and jars, as "
                          "java does; DIR/* stands for the jars in DIR; -cp for short");
-  ignored_unless_java(class_path->type_name("PATH:..."), into);
+  only_for_java(class_path->type_name("PATH:..."), into);
   CLI::Option* jdk = add_text(command, "--jdk", java_options(into).jdk,
                               "Use the JDK in DIR (default: JAVA_HOME, or that of java "
                               "on PATH)",
                               "DIR");
-  ignored_unless_java(jdk, into);
+  only_for_java(jdk, into);
   CLI::Option* unknown = command.add_option("--unknown", java_options(into).unknown,
                                             "Let the Java method p.C.m return a symbolic value; * "
                                             "in the name matches anything; may be repeated");
@@ -105,7 +105,7 @@ void add_project(CLI::App& command, programs::Wanted& into) {
                "'Price.add*'; may be repeated");
   add_patterns("--exclude", java_options(into).exclude,
                "Leave out the packages, classes or methods that match; may be repeated");
-  ignored_unless_java(add_text(command, "--class-path-file", java_options(into).class_path_file,
+  only_for_java(add_text(command, "--class-path-file", java_options(into).class_path_file,
                                "Add the entries in FILE to the class path; colons or line breaks "
                                "separate them",
                                "FILE"),
@@ -113,17 +113,10 @@ void add_project(CLI::App& command, programs::Wanted& into) {
 }
 
 void only_for_java(CLI::Option* option, const programs::Wanted& what) {
-  option->check([&what](const std::string&) {
+  refuse_if(option, [&what] {
     if (programs::may_be_java(what.program)) return std::string();
     return fmt::format("applies only to Java programs, and {} is not one\n{}", what.program,
                        kJavaHint);
-  });
-}
-
-void ignored_unless_java(CLI::Option* option, const programs::Wanted& what) {
-  ignored_unless(option, [&what] {
-    if (programs::may_be_java(what.program)) return std::string();
-    return fmt::format("{} is not a Java program\n{}", what.program, kJavaHint);
   });
 }
 

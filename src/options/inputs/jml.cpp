@@ -28,8 +28,8 @@ Exit codes: 0 written, 1 wrong usage, 2 the program has errors or no contracts, 
       .add_option("PROGRAM", into.what.program, "A .java or .class file, or the name of a class")
       ->required()
       ->type_name("");
-  add_text(command, "--class-path", java_options(into.what).class_path,
-           "Look for classes and .jml files in these folders and jars; -cp for short", "PATH:...");
+  command.add_option("--class-path", java_options(into.what).class_path,
+           "Look for classes and .jml files in these folders and jars; -cp for short")->type_name("PATH:...");
   add_text(command, "--jdk", java_options(into.what).jdk, "Compile with the JDK in DIR", "DIR");
   add_encoding(command, into.what);
   add_nullable(command, into.what);

@@ -75,10 +75,10 @@ void add_regions(CLI::App& command, programs::Wanted& into) {
       ->allow_extra_args(false);
 }
 
-void ignored_unless(CLI::Option* option, const std::function<std::string()>& obstacle) {
-  option->each([option, obstacle](const std::string&) {
-    if (const std::string why = obstacle(); !why.empty())
-      warn(option->get_name(), "ignored: " + why);
+void refuse_if(CLI::Option* option, const std::function<std::string()>& obstacle) {
+  option->check([option, obstacle](const std::string& value) {
+    // A script may pass an empty class path with any program.
+    return value.empty() && option->get_name() == "--class-path" ? "" : obstacle();
   });
 }
 

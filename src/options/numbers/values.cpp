@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "values.hpp"
 
-#include <algorithm>
 #include <charconv>
 #include <cmath>
 #include <limits>
@@ -26,27 +25,6 @@ std::optional<T> number(std::string_view text) {
   return error == std::errc{} && rest == end ? std::optional(value) : std::nullopt;
 }
 
-/// As C reads a number that is not negative: with blanks or a plus before it, or in hexadecimal.
-template <typename T>
-std::optional<T> loosely(const std::string& text) {
-  T value{};
-  const bool is_one = text.find('-') == std::string::npos && CLI::detail::lexical_cast(text, value);
-  return is_one ? std::optional(value) : std::nullopt;
-}
-
-/// No run reaches the greatest bound or count, so a greater one means the same.
-std::uint64_t most_taken(Interval range) {
-  if (range.greatest == kGreatestBound) return std::numeric_limits<std::uint32_t>::max();
-  if (range.greatest == kGreatestCount) return std::numeric_limits<std::uint64_t>::max();
-  return range.greatest;
-}
-
-template <typename T>
-T taken_as(const std::string& option, const std::string& text, T value) {
-  warn(option, fmt::format("'{}' is taken as {}", text, value));
-  return value;
-}
-
 /// Of the last letter; 1 where that is none.
 std::uint64_t unit(std::string_view text) {
   constexpr std::pair<char, unsigned> kUnits[] = {{'K', 10}, {'M', 20}, {'G', 30}, {'T', 40}};
@@ -62,9 +40,6 @@ std::uint64_t read_whole(const std::string& option, const std::string& text, Int
                          const std::string& wanted) {
   const auto value = number<std::uint64_t>(text);
   if (value && *value >= range.least && *value <= range.greatest) return *value;
-  const auto loose = loosely<std::uint64_t>(text);
-  if (loose && *loose >= range.least && *loose <= most_taken(range))
-    return taken_as(option, text, std::min(*loose, range.greatest));
   throw CLI::ValidationError(fmt::format("{}: '{}' is not {}a whole number from {} to {}", option,
                                          text, wanted, range.least, range.greatest));
 }
@@ -72,8 +47,6 @@ std::uint64_t read_whole(const std::string& option, const std::string& text, Int
 double read_seconds(const std::string& option, const std::string& text) {
   const auto value = number<double>(text);
   if (value && std::isfinite(*value) && *value >= 0 && *value <= kLongest) return *value;
-  if (const auto loose = loosely<double>(text); loose && *loose >= 0)
-    return taken_as(option, text, *loose > kLongest ? 0 : *loose);
   throw CLI::ValidationError(
       fmt::format("{}: '{}' is not a number of seconds from 0 to {:.0f}, such as 10 or 0.5", option,
                   text, kLongest));

@@ -22,7 +22,7 @@ struct Interval {
   std::uint64_t least = 0, greatest = kGreatestBound;
 };
 
-/// In decimal digits; 0x10, +3 and a bound that is too large to matter are taken with a warning. Throws CLI::ValidationError; `wanted` says what else could stand there: "auto or ".
+/// In decimal digits. Throws CLI::ValidationError; `wanted` says what else could stand there: "auto or ".
 std::uint64_t read_whole(const std::string& option, const std::string& text, Interval range,
                          const std::string& wanted = {});
 /// A decimal number of seconds; throws CLI::ValidationError.
@@ -39,7 +39,6 @@ CLI::Option* add_whole(CLI::App& command, const std::string& names, T& into,
       .add_option_function<std::string>(
           names,
           [&into, name, range](const std::string& given) {
-            if (is_ignored_as_empty(name, given)) return;
             const std::uint64_t number = read_whole(name, given, range);
             if constexpr (std::unsigned_integral<T>)
               into = static_cast<T>(number);

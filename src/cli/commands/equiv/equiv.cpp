@@ -11,7 +11,6 @@
 #include <fmt/format.h>
 
 #include <heapsum/apps/equiv/equiv.hpp>
-#include <heapsum/apps/testgen/former_names.hpp>
 #include <heapsum/base/generated_files.hpp>
 #include <heapsum/base/repository.hpp>
 #include <heapsum/cage/scratch.hpp>
@@ -88,23 +87,6 @@ std::string remark_on(const testgen::WrittenTests& before, const testgen::Writte
       after.passed, before.passed);
 }
 
-/// Looks through the project only if tests are written.
-std::optional<testgen::FormerNames> former_names(const equiv::Comparison& found,
-                                                 const options::Equiv& options,
-                                                 std::size_t classes) {
-  if (options.tests.empty() || classes == 0) return {};
-  return testgen::FormerNames(
-      options.what.after.empty() ? options.what.before.program : options.what.after,
-      found.after.class_path);
-}
-
-void add_copies(testgen::FormerNames& former, const testgen::WrittenTests& written,
-                const std::string& subject, report::EquivFindings& findings) {
-  for (const auto& [file, count] : written.files)
-    if (const auto copy = former.copy(file, subject))
-      findings.notes.push_back(fmt::format("{} is a copy of {}.", *copy, file));
-}
-
 /// Without --tests they are only for the page, and are not run. Returns what is wrong, or nothing.
 std::string add_tests(equiv::Comparison& found, const options::Equiv& options) {
   const auto scratch = cage::Scratch::make();
@@ -115,9 +97,7 @@ std::string add_tests(equiv::Comparison& found, const options::Equiv& options) {
                              .oracle = testgen::Oracle::state,
                              .running = are_run ? testgen::Running::yes : testgen::Running::no,
                              .trust = options.how.trust};
-  const auto classes = by_class(found);
-  auto former = former_names(found, options, classes.size());
-  for (const auto& [name, all] : classes) {
+  for (const auto& [name, all] : by_class(found)) {
     settings.folder = are_kept ? options.tests : scratch.value().path() + "/old";
     const auto before = tests_on(found.before, all, settings);
     if (!before) return before.error();
@@ -130,7 +110,6 @@ std::string add_tests(equiv::Comparison& found, const options::Equiv& options) {
             {are_kept ? file : file.substr(file.rfind('/') + 1), without_checksum(text.value()),
              count == 0 ? "support code for the tests" : remark_on(before.value(), after.value())});
     }
-    if (former) add_copies(*former, before.value(), name, found.findings);
     for (const std::string& why : before.value().left_out)
       found.findings.notes.push_back("No test for " + why + ".");
   }
