@@ -18,6 +18,7 @@ dependencies:
   - nlohmann_json
   - openssl
   - pugixml
+  - libutf8proc
   - range-v3
   - z3-solver
   - zlib

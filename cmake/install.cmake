@@ -15,7 +15,7 @@ set_target_properties(heapsum_library PROPERTIES
   VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR})
 target_compile_features(heapsum_library INTERFACE cxx_std_20)
 target_include_directories(heapsum_library INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
-target_link_libraries(heapsum_library PRIVATE fmt::fmt z3 zip z seccomp pugixml crypto Threads::Threads)
+target_link_libraries(heapsum_library PRIVATE fmt::fmt z3 zip z seccomp pugixml crypto utf8proc Threads::Threads)
 if(ICONV)
   target_link_libraries(heapsum_library PRIVATE iconv)
 endif()

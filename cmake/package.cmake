@@ -18,14 +18,14 @@ find_program(HEAPSUM_SHLIBDEPS dpkg-shlibdeps)
 if(HEAPSUM_SHLIBDEPS)
   set(CPACK_DEBIAN_TOOL_PACKAGE_SHLIBDEPS ON)
 else()
-  set(CPACK_DEBIAN_TOOL_PACKAGE_DEPENDS "libc6, libstdc++6, libgcc-s1, libfmt9, libz3-4, libzip4, zlib1g, libseccomp2, libpugixml1v5, libssl3")
+  set(CPACK_DEBIAN_TOOL_PACKAGE_DEPENDS "libc6, libstdc++6, libgcc-s1, libfmt9, libz3-4, libzip4, zlib1g, libseccomp2, libpugixml1v5, libssl3, libutf8proc2")
 endif()
 
 set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_NAME libheapsum-dev)
 set(CPACK_COMPONENT_DEVELOPMENT_DESCRIPTION "symbolic execution of heap programs, as a C++ library
  The header heapsum/api.hpp, the library, and what CMake and pkg-config need.")
 set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_SECTION libdevel)
-set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_DEPENDS "libfmt-dev, libz3-dev, libzip-dev, zlib1g-dev, libseccomp-dev, libpugixml-dev, libssl-dev")
+set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_DEPENDS "libfmt-dev, libz3-dev, libzip-dev, zlib1g-dev, libseccomp-dev, libpugixml-dev, libssl-dev, libutf8proc-dev")
 
 if(HEAPSUM_MPI)
   list(APPEND CPACK_COMPONENTS_ALL mpi)

@@ -3,12 +3,19 @@
 
 #include <algorithm>
 
+#include <heapsum/base/unicode.hpp>
+
 namespace heapsum {
 
 std::size_t columns(std::string_view text) {
-  return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) {
-    return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U;
-  }));
+  std::size_t all = 0;
+  while (!text.empty()) {
+    const bool is_ascii = static_cast<unsigned char>(text[0]) < 0x80;
+    const auto c = is_ascii ? std::nullopt : first_character(text);
+    all += c ? columns_of(c->code) : 1;
+    text.remove_prefix(c ? c->bytes : 1);
+  }
+  return all;
 }
 
 std::string padded(std::string_view text, std::size_t width) {

@@ -85,7 +85,7 @@ namespace {
 
 constexpr std::size_t kShownWidth = 100;
 
-/// The part of a line that is worth showing around a column, and the column within it.
+/// The part of a line that is worth showing around a column, and the width of its text before that column.
 struct Excerpt {
   std::string text;
   std::size_t column;
@@ -95,7 +95,8 @@ struct Excerpt {
 Excerpt excerpt(std::string_view line, std::size_t column) {
   const std::size_t from = column > kShownWidth ? column - kShownWidth / 2 : 0;
   std::string text;
-  for (std::size_t at = 0; !line.empty() && at < from + kShownWidth; ++at) {
+  std::size_t at = 0, bytes_before = 0;
+  for (; !line.empty() && at < from + kShownWidth; ++at) {
     const auto c = first_character(line);
     const std::size_t bytes = c ? c->bytes : 1;
     const bool is_blank =
@@ -103,8 +104,11 @@ Excerpt excerpt(std::string_view line, std::size_t column) {
     if (at >= from && c && !is_blank) text += line.substr(0, bytes);
     if (at >= from && (!c || is_blank)) text += c ? ' ' : '?';
     line.remove_prefix(bytes);
+    if (at < column) bytes_before = text.size();
   }
-  return {std::move(text), column - from};
+  const std::size_t beyond_line = column - std::min(column, std::max(at, from));
+  const std::size_t width = columns(std::string_view(text).substr(0, bytes_before)) + beyond_line;
+  return {std::move(text), width};
 }
 
 std::string rendered_as(std::string_view severity, const Diagnostic& d, const Source& source) {

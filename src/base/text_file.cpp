@@ -13,6 +13,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/literals.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/unicode.hpp>
 
@@ -81,17 +82,6 @@ std::string with_line_feeds(std::string text) {
   return text;
 }
 
-/// Returns the length of the literal that the text begins with. One that is not closed ends with
-/// its line, or with the text if it is a text block.
-std::size_t literal_length(std::string_view text) {
-  const std::string_view quote = text.substr(0, text.starts_with(R"(""")") ? 3 : 1);
-  for (std::size_t at = quote.size(); at < text.size(); at += text[at] == '\\' ? 2 : 1) {
-    if (text.substr(at).starts_with(quote)) return at + quote.size();
-    if (text[at] == '\n' && quote.size() == 1) return at;
-  }
-  return text.size();
-}
-
 /// Comments count as code, because contracts are in them; but an apostrophe there begins nothing.
 std::string with_plain_spaces(std::string_view text) {
   std::string plain;
@@ -104,10 +94,7 @@ std::string with_plain_spaces(std::string_view text) {
       at += space;
       continue;
     }
-    if (!in_comment && (rest.starts_with("//") || rest.starts_with("/*"))) {
-      const std::string_view closing = rest[1] == '/' ? "\n" : "*/";
-      comment_end = at + std::min(rest.find(closing, 2), rest.size()) + closing.size();
-    }
+    if (!in_comment) comment_end = at + comment_length(rest);
     const bool is_literal = rest[0] == '"' || (rest[0] == '\'' && !in_comment);
     const std::size_t length = is_literal ? literal_length(rest) : 1;
     plain += rest.substr(0, length);

@@ -5,6 +5,8 @@
 #include <array>
 #include <span>
 
+#include <utf8proc.h>
+
 namespace heapsum {
 
 namespace {
@@ -36,21 +38,21 @@ bool is_in(std::span<const CodeRange> ranges, char32_t code) {
 
 std::optional<Character> first_character(std::string_view text) {
   if (text.empty()) return {};
-  const auto lead = static_cast<unsigned char>(text[0]);
-  if (lead < 0x80) return Character{lead, 1};
-  if (lead < 0xC2 || lead > 0xF4) return {};
-  std::size_t bytes = 2;
-  if (lead >= 0xE0) bytes = lead >= 0xF0 ? 4 : 3;
-  if (text.size() < bytes) return {};
-  char32_t code = lead & (0x7FU >> bytes);
-  for (const char c : text.substr(1, bytes - 1)) {
-    if (!is_continuation_byte(c)) return {};
-    code = code << 6U | (static_cast<unsigned char>(c) & 0x3FU);
-  }
-  constexpr auto kLeast = std::to_array<char32_t>({0x80, 0x800, 0x10000});  // by length
-  const bool is_surrogate = code >= 0xD800 && code <= 0xDFFF;
-  if (code < kLeast[bytes - 2] || code > 0x10FFFF || is_surrogate) return {};
-  return Character{code, bytes};
+  utf8proc_int32_t code = 0;
+  const utf8proc_ssize_t bytes =
+      utf8proc_iterate(reinterpret_cast<const utf8proc_uint8_t*>(text.data()), std::ssize(text), &code);
+  if (bytes < 0) return {};
+  return Character{static_cast<char32_t>(code), static_cast<std::size_t>(bytes)};
+}
+
+void append_utf8(char32_t code, std::string& to) {
+  std::array<utf8proc_uint8_t, 4> bytes{};
+  to.append(bytes.begin(),
+            bytes.begin() + utf8proc_encode_char(static_cast<utf8proc_int32_t>(code), bytes.data()));
+}
+
+std::size_t columns_of(char32_t code) {
+  return static_cast<std::size_t>(utf8proc_charwidth(static_cast<utf8proc_int32_t>(code)));
 }
 
 std::size_t first_malformed(std::string_view text) {

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <heapsum/base/literals.hpp>
+
 namespace heapsum::blame {
 
 namespace {
@@ -33,13 +35,7 @@ void add_documented(std::string_view comments, std::set<std::string>& into) {
 
 /// Returns the length of the comment, literal or single character at the front.
 std::size_t token_length(std::string_view text) {
-  if (text.starts_with("//")) return std::min(text.find('\n'), text.size());
-  if (text.starts_with("/*")) return std::min(text.find("*/", 2), text.size() - 2) + 2;
-  if (text[0] != '"' && text[0] != '\'') return 1;
-  const std::string_view quote = text.substr(0, text.starts_with(R"(""")") ? 3 : 1);
-  std::size_t at = quote.size();
-  while (at < text.size() && !text.substr(at).starts_with(quote)) at += text[at] == '\\' ? 2U : 1U;
-  return std::min(at + quote.size(), text.size());
+  return std::max({comment_length(text), literal_length(text), std::size_t{1}});
 }
 
 }  // namespace

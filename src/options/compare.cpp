@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include <heapsum/base/split.hpp>
+
 #include "columns.hpp"
 #include "limits.hpp"
 #include "numbers/bound_list.hpp"
@@ -40,7 +42,7 @@ std::vector<task::Mode> all_modes() {
 /// In the order of the policies, however they are given.
 std::vector<task::Mode> read_modes(const std::string& text) {
   std::map<semantics::PolicyName, std::string> named;
-  for (const std::string& name : split_at_commas(text)) {
+  for (const std::string& name : split_at(text, ",")) {
     const auto policy = semantics::policy_named(name);
     if (!policy || policy == semantics::PolicyName::concrete)
       throw CLI::ValidationError(

@@ -3,7 +3,8 @@
 
 #include <cstdlib>
 #include <filesystem>
-#include <sstream>
+
+#include <heapsum/base/split.hpp>
 
 namespace heapsum::programs {
 
@@ -19,9 +20,7 @@ std::string environment(const char* name) {
 }  // namespace
 
 std::string home_on_path(const std::string& tool) {
-  std::istringstream path(environment("PATH"));
-  std::string folder;
-  while (std::getline(path, folder, ':')) {
+  for (const std::string& folder : ended_by(environment("PATH"), ":")) {
     std::error_code missing;
     const fs::path java = fs::canonical(fs::path(folder) / tool, missing);
     if (fs::is_regular_file(java, missing)) return java.parent_path().parent_path().string();

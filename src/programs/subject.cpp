@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <filesystem>
 #include <optional>
-#include <sstream>
 
 #include <fmt/format.h>
 
+#include <heapsum/base/split.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/archive.hpp>
@@ -212,8 +212,8 @@ std::vector<std::string> package_in_jar(const std::string& jar, const std::strin
 Result<Subject, std::string> named_class(const Wanted& wanted) {
   Subject subject{wanted.program, {}, {}};
   std::ranges::replace(subject.name, '.', '/');
-  std::istringstream entries(java_options(wanted).class_path + ":");
-  for (std::string entry; subject.beside.empty() && std::getline(entries, entry, ':');) {
+  for (const std::string& entry : split_at(java_options(wanted).class_path, ":")) {
+    if (!subject.beside.empty()) break;
     const fs::path file = fs::absolute(fs::path(entry) / (subject.name + ".class"));
     if (std::error_code failed; fs::exists(file, failed))
       subject.beside = classes_among(fs::directory_iterator(file.parent_path(), failed));

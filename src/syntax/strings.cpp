@@ -10,6 +10,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/unicode.hpp>
+
 #include "words.hpp"
 
 namespace heapsum::syntax {
@@ -76,24 +78,12 @@ class Reading {
     units_.push_back(static_cast<char16_t>(value));
   }
 
-  [[nodiscard]] std::uint32_t byte(std::size_t i) const {
-    return i < text_.size() ? static_cast<unsigned char>(text_[i]) : 0;
-  }
-
   /// One character of UTF-8.
   void character() {
-    const std::uint32_t first = byte(at_);
-    const std::size_t more = first < 0x80 ? 0 : first < 0xe0 ? 1 : first < 0xf0 ? 2 : 3;
-    std::uint32_t code = more == 0 ? first : first & (0x3fU >> more);
-    bool good = first < 0x80 || (first >= 0xc2 && first < 0xf5);
-    for (std::size_t i = 1; i <= more; ++i) {
-      good = good && (byte(at_ + i) & 0xc0U) == 0x80;
-      code = code * 64 + (byte(at_ + i) & 0x3fU);
-    }
-    constexpr std::array<std::uint32_t, 4> kLeast{0, 0x80, 0x800, 0x10000};
-    if (!good || code < kLeast[more] || code > 0x10ffff || (code >= 0xd800 && code < 0xe000))
-      return void(wrong_ = "the string is not UTF-8");
-    at_ += more + 1;
+    const auto c = first_character(text_.substr(at_));
+    if (!c) return void(wrong_ = "the string is not UTF-8");
+    at_ += c->bytes;
+    const char32_t code = c->code;
     if (code < 0x10000) return units_.push_back(static_cast<char16_t>(code));
     units_.push_back(static_cast<char16_t>(0xd7c0 + (code >> 10U)));
     units_.push_back(static_cast<char16_t>(0xdc00 + (code & 0x3ffU)));

@@ -17,6 +17,14 @@ struct Character {
 /// Returns nothing if the text is empty or does not begin with well-formed UTF-8.
 std::optional<Character> first_character(std::string_view text);
 
+/// What stands for a byte that is part of no character.
+inline constexpr std::string_view kReplacement = "\xEF\xBF\xBD";
+
+void append_utf8(char32_t code, std::string& to);
+
+/// Returns how many columns of a terminal the character takes: 2 if it is wide, and 0 for a combining mark.
+std::size_t columns_of(char32_t code);
+
 /// Returns the offset of the first byte that is not well-formed UTF-8, or npos.
 std::size_t first_malformed(std::string_view text);
 

@@ -8,12 +8,14 @@
 #include <cstring>
 #include <filesystem>
 #include <memory>
-#include <sstream>
 
+#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <fmt/format.h>
+
+#include <heapsum/base/split.hpp>
 
 namespace heapsum::compare {
 
@@ -27,11 +29,18 @@ struct Close {
 using File = std::unique_ptr<std::FILE, Close>;
 
 /// The script on standard input, the drawing on standard output, complaints where ours go.
-[[noreturn]] void become_gnuplot(int script, int drawing) {
-  dup2(script, STDIN_FILENO);
-  dup2(drawing, STDOUT_FILENO);
-  execlp(kProgram, kProgram, static_cast<char*>(nullptr));
-  _exit(127);
+Result<pid_t, std::string> started_gnuplot(int script, int drawing) {
+  posix_spawn_file_actions_t streams;
+  posix_spawn_file_actions_init(&streams);
+  posix_spawn_file_actions_adddup2(&streams, script, STDIN_FILENO);
+  posix_spawn_file_actions_adddup2(&streams, drawing, STDOUT_FILENO);
+  std::string name = kProgram;
+  const std::array<char*, 2> words{name.data(), nullptr};
+  pid_t child = 0;
+  const int error = posix_spawnp(&child, kProgram, &streams, nullptr, words.data(), environ);
+  posix_spawn_file_actions_destroy(&streams);
+  if (error != 0) return Failure{fmt::format("cannot run gnuplot: {}", std::strerror(error))};
+  return child;
 }
 
 std::string content(std::FILE* file) {
@@ -46,8 +55,7 @@ std::string content(std::FILE* file) {
 
 bool has_gnuplot() {
   const char* path = std::getenv("PATH");
-  std::istringstream folders(path == nullptr ? "" : path);
-  for (std::string folder; std::getline(folders, folder, ':');)
+  for (const std::string& folder : ended_by(path == nullptr ? "" : path, ":"))
     if (access((std::filesystem::path(folder) / kProgram).c_str(), X_OK) == 0) return true;
   return false;
 }
@@ -59,11 +67,10 @@ Result<std::string, std::string> drawn(const std::string& script) {
     return Failure{fmt::format("no temporary file for gnuplot: {}", std::strerror(errno))};
   std::rewind(in.get());
 
-  const pid_t child = fork();
-  if (child == 0) become_gnuplot(fileno(in.get()), fileno(out.get()));
-  if (child < 0) return Failure{fmt::format("cannot run gnuplot: {}", std::strerror(errno))};
+  const auto child = started_gnuplot(fileno(in.get()), fileno(out.get()));
+  if (!child) return Failure{child.error()};
   int status = 0;
-  while (waitpid(child, &status, 0) < 0 && errno == EINTR) {
+  while (waitpid(child.value(), &status, 0) < 0 && errno == EINTR) {
   }
   if (!WIFEXITED(status) || WEXITSTATUS(status) != 0)
     return Failure{std::string("gnuplot could not draw the plot")};

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <optional>
 
+#include <heapsum/base/split.hpp>
 #include <heapsum/base/match.hpp>
 #include <heapsum/report/describe.hpp>
 #include <heapsum/syntax/children.hpp>
@@ -25,12 +26,6 @@ std::vector<ExprId> below(const Program& program, ExprId body) {
   for (std::size_t i = 0; i < all.size(); ++i)
     for (const ExprId child : syntax::children(program[all[i]].node)) all.push_back(child);
   return all;
-}
-
-std::string trimmed(std::string_view line) {
-  const std::size_t first = line.find_first_not_of(" \t");
-  if (first == std::string_view::npos) return {};
-  return std::string(line.substr(first, line.find_last_not_of(" \t\r") + 1 - first));
 }
 
 /// Its last step calls the method under test, whose first line must not count twice.
@@ -159,12 +154,12 @@ std::vector<Visit> PlaceList::evaluations(const explore::Part& part) const {
 report::PlaceInSource PlaceList::line_at(const std::vector<ExprId>& of) const {
   report::PlaceInSource where = report::describe(program_, of.front());
   if (where.file.empty() || !program_.is_from_class_files()) {
-    where.text = trimmed(program_.source.line_at(program_[of.front()].where.begin));
+    where.text = without_blanks(program_.source.line_at(program_[of.front()].where.begin));
     where.column = 0;
     return where;
   }
   if (where.line > 0 && where.line <= source_.size()) {
-    where.text = trimmed(source_[where.line - 1]);
+    where.text = without_blanks(source_[where.line - 1]);
     return where;
   }
   for (const ExprId e : of) {

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <heapsum/base/split.hpp>
+
 namespace heapsum::scan {
 
 namespace {
@@ -11,14 +13,7 @@ constexpr int kFurtherShrinks = 3;
 
 /// The container law says what disagrees, and then what it assumed, a line each. A message arrives with Java's escapes.
 std::vector<std::string> lines_of(std::string_view message) {
-  constexpr std::string_view kBreak = "\\n";
-  std::vector<std::string> all;
-  for (std::size_t at = 0; at < message.size();) {
-    const std::size_t end = std::min(message.find(kBreak, at), message.size());
-    all.emplace_back(message.substr(at, end - at));
-    at = end + kBreak.size();
-  }
-  return all;
+  return ended_by(message, "\\n");
 }
 
 class LawSearch {

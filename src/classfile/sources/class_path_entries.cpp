@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include <heapsum/base/split.hpp>
 #include <heapsum/classfile/archive.hpp>
 
 namespace heapsum::classfile {
@@ -16,16 +17,6 @@ namespace heapsum::classfile {
 namespace {
 
 namespace fs = std::filesystem;
-
-std::vector<std::string> split_at_colons(const std::string& path) {
-  std::vector<std::string> names;
-  std::size_t from = 0;
-  for (std::size_t to = 0; to != std::string::npos; from = to + 1) {
-    to = path.find(':', from);
-    names.push_back(path.substr(from, to == std::string::npos ? to : to - from));
-  }
-  return names;
-}
 
 /// A file that is really called * is not a wildcard.
 bool is_wildcard(const std::string& name) {
@@ -134,7 +125,7 @@ class EntryList {
 
 std::vector<std::string> class_path_entries(const std::string& path, ManifestFolders folders) {
   EntryList list(folders);
-  for (const std::string& name : split_at_colons(path)) {
+  for (const std::string& name : split_at(path, ":")) {
     if (is_wildcard(name))
       for (const std::string& jar : jars_matching(name)) list.add(jar);
     else

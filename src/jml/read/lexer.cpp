@@ -3,6 +3,8 @@
 #include <array>
 #include <cctype>
 
+#include <heapsum/base/literals.hpp>
+
 #include "comments.hpp"
 #include "token.hpp"
 
@@ -33,6 +35,7 @@ class Lexer {
   [[nodiscard]] const std::vector<Diagnostic>& warnings() const { return warnings_; }
 
  private:
+  [[nodiscard]] std::string_view rest() const { return text_.substr(at_, end_ - at_); }
   [[nodiscard]] bool sees(std::string_view what) const {
     return text_.substr(at_, std::min<std::size_t>(what.size(), end_ - at_)) == what;
   }
@@ -60,10 +63,8 @@ class Lexer {
       comment();
     } else if (in_annotation_ && c == '@' && is_line_start_) {
       ++at_;
-    } else if (sees("\"\"\"")) {
-      add(Token::Kind::text, behind("\"\"\"", 3));
     } else if (c == '"' || c == '\'') {
-      add(Token::Kind::text, behind(std::string_view(&text_[at_], 1), 1));
+      add(Token::Kind::text, at_ + literal_length(rest()));
     } else if (std::isdigit(static_cast<unsigned char>(c)) != 0 ||
                (c == '.' && std::isdigit(static_cast<unsigned char>(next(1))) != 0)) {
       add(Token::Kind::number, number());
@@ -104,25 +105,8 @@ class Lexer {
     return is_hexadecimal ? before == 'p' || before == 'P' : before == 'e' || before == 'E';
   }
 
-  /// The end of a text in quotes; of a plain one, the line's at the latest.
-  [[nodiscard]] std::size_t behind(std::string_view quote, std::size_t skipped) const {
-    for (std::size_t to = at_ + skipped; to < end_; ++to) {
-      if (text_[to] == '\\') {
-        ++to;
-      } else if (text_.substr(to, quote.size()) == quote) {
-        return to + quote.size();
-      } else if (text_[to] == '\n' && quote.size() == 1) {
-        return to;
-      }
-    }
-    return end_;
-  }
-
   void comment() {
-    const bool is_line = text_[at_ + 1] == '/';
-    const std::size_t close = text_.find(is_line ? "\n" : "*/", at_ + 2);
-    const std::size_t to = std::min<std::size_t>(
-        close == std::string_view::npos ? end_ : close + (is_line ? 0 : 2), end_);
+    const std::size_t to = at_ + comment_length(rest());
     const Span where{static_cast<std::uint32_t>(at_), static_cast<std::uint32_t>(to)};
     if (!in_annotation_) {
       const bool follows = !found_.empty() && found_.back().kind == Token::Kind::annotation;

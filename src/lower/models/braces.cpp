@@ -1,21 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "braces.hpp"
 
+#include <heapsum/base/split.hpp>
+
 namespace heapsum::lower {
-
-namespace {
-
-std::vector<std::string> words_of(std::string_view text) {
-  std::vector<std::string> words(1);
-  for (const char c : text)
-    if (c == ' ')
-      words.emplace_back();
-    else
-      words.back() += c;
-  return words;
-}
-
-}  // namespace
 
 std::string replaced(std::string text, std::string_view what, std::string_view by) {
   for (std::size_t at = text.find(what); at != std::string::npos;
@@ -31,7 +19,7 @@ std::string with_names(std::string_view text, const Naming& named) {
     out += text.substr(at, open - at);
     if (open == std::string_view::npos) break;
     const std::size_t close = text.find('}', open);
-    out += named(words_of(text.substr(open + 1, close - open - 1)));
+    out += named(split_at(text.substr(open + 1, close - open - 1), " "));
     at = close + 1;
   }
   return out;

@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/split.hpp>
+
 namespace heapsum::options {
 
 namespace {
@@ -42,7 +44,7 @@ std::optional<Range> range(std::string_view text) {
 Result<std::vector<std::uint32_t>, std::string> read_bound_list(
     const std::string& text, std::optional<std::uint32_t> unbounded) {
   std::set<std::uint32_t> all;
-  for (const std::string& part : split_at_commas(text)) {
+  for (const std::string& part : split_at(text, ",")) {
     const std::optional<Range> bounds =
         unbounded && part == kNoBound ? Range{*unbounded, *unbounded} : range(part);
     if (!bounds) return Failure{fmt::format("'{}' is not a bound; write 3, 1..6 or 1,2,4", part)};
@@ -56,17 +58,6 @@ Result<std::vector<std::uint32_t>, std::string> read_bound_list(
     }
   }
   return std::vector<std::uint32_t>(all.begin(), all.end());
-}
-
-std::vector<std::string> split_at_commas(const std::string& text) {
-  std::vector<std::string> parts(1);
-  for (const char c : text)
-    if (c == ',') {
-      parts.emplace_back();
-    } else {
-      parts.back() += c;
-    }
-  return parts;
 }
 
 }  // namespace heapsum::options

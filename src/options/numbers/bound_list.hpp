@@ -23,7 +23,4 @@ inline constexpr std::string_view kNoBound = "none";
 Result<std::vector<std::uint32_t>, std::string> read_bound_list(
     const std::string& text, std::optional<std::uint32_t> unbounded = {});
 
-/// The parts between commas, empty ones included.
-std::vector<std::string> split_at_commas(const std::string& text);
-
 }  // namespace heapsum::options

@@ -8,6 +8,8 @@
 #include <fmt/ranges.h>
 #include <CLI/CLI.hpp>
 
+#include <heapsum/base/split.hpp>
+
 #include "groups.hpp"
 
 namespace heapsum::options {
@@ -15,17 +17,6 @@ namespace heapsum::options {
 namespace {
 
 using Words = std::vector<std::string>;
-
-Words split(const std::string& text, const std::string& at) {
-  Words parts;
-  std::size_t begin = 0;
-  for (std::size_t end = text.find(at); end != std::string::npos; end = text.find(at, begin)) {
-    parts.push_back(text.substr(begin, end - begin));
-    begin = end + at.size();
-  }
-  parts.push_back(text.substr(begin));
-  return parts;
-}
 
 bool is_word(const std::string& text) {
   const auto fits = [](char c) {
@@ -37,7 +28,7 @@ bool is_word(const std::string& text) {
 /// "none|all|first N" has three; N and FILE are no words.
 Words choices_of(const std::string& value) {
   Words words;
-  for (const std::string& part : split(value, "|"))
+  for (const std::string& part : split_at(value, "|"))
     if (std::string word = part.substr(0, part.find_first_of(" [")); is_word(word))
       words.push_back(std::move(word));
   return words;
@@ -84,8 +75,8 @@ constexpr std::string_view kExamples = "Examples:", kExitCodes = "Exit codes: ";
 
 /// A footer is paragraphs: examples, a line each; exit codes; others.
 void read_footer(const std::string& footer, Page& into) {
-  for (const std::string& block : split(footer, "\n\n")) {
-    const Words lines = split(block, "\n");
+  for (const std::string& block : split_at(footer, "\n\n")) {
+    const Words lines = split_at(block, "\n");
     const std::string paragraph = fmt::format("{}", fmt::join(lines, " "));
     if (lines[0] == kExamples) {
       std::transform(lines.begin() + 1, lines.end(), std::back_inserter(into.examples), example_of);

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <filesystem>
 #include <set>
-#include <sstream>
 #include <utility>
 
+#include <heapsum/base/split.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/jml/weave.hpp>
 
@@ -24,8 +24,7 @@ class RelatedSources {
     const std::string root = source_root(wanted);
     if (!root.empty() || jml::uses_of(own.text()).package.empty())
       roots_.push_back(root.empty() ? fs::path(wanted.program).parent_path() : fs::path(root));
-    std::istringstream parts(java_options(wanted).class_path);
-    for (std::string part; std::getline(parts, part, ':');) roots_.emplace_back(part);
+    for (const std::string& part : ended_by(java_options(wanted).class_path, ":")) roots_.emplace_back(part);
     // javac takes each source by its file name from one folder.
     seen_.insert(fs::path(wanted.program).stem().string());
     all_.push_back(std::move(own));

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <filesystem>
 #include <set>
-#include <sstream>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include <heapsum/base/split.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/cage/scratch.hpp>
@@ -32,9 +32,8 @@ std::vector<fs::path> folders_of(const Wanted& wanted, const std::string& class_
     const std::string root = source_root(wanted);
     all.push_back(root.empty() ? fs::path(wanted.program).parent_path() : fs::path(root));
   }
-  std::istringstream parts(java_options(wanted).class_path + ":" + class_path);
   std::error_code missing;
-  for (std::string part; std::getline(parts, part, ':');)
+  for (const std::string& part : split_at(java_options(wanted).class_path + ":" + class_path, ":"))
     if (!part.empty())
       all.push_back(fs::is_directory(part, missing) ? fs::path(part)
                                                     : fs::path(part).parent_path());

@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/split.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/class_path_entries.hpp>
@@ -175,8 +176,7 @@ Wanted in_copy(Wanted wanted, const std::string& class_path, const std::string& 
   wanted.program = in_copy(wanted.program, root);
   for (std::string& other : wanted.more) other = in_copy(other, root);
   std::vector<std::string> parts;
-  std::istringstream in(class_path.empty() ? "" : class_path + ":");
-  for (std::string part; std::getline(in, part, ':');)
+  for (const std::string& part : ended_by(class_path.empty() ? "" : class_path + ":", ":"))
     parts.push_back(part.empty() ? "." : in_copy(part, root));
   java_options(wanted).class_path = joined_path(parts);
   java_options(wanted).class_path_file.clear();

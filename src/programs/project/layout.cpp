@@ -3,10 +3,10 @@
 
 #include <algorithm>
 #include <cctype>
-#include <sstream>
 
 #include <fmt/format.h>
 
+#include <heapsum/base/split.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/classfile/archive.hpp>
 #include <heapsum/classfile/class_path_entries.hpp>
@@ -242,10 +242,8 @@ Result<std::vector<std::string>, std::string> class_path_in(const std::string& f
   std::string text = std::move(read).value();
   std::ranges::replace(text, '\n', ':');
   std::vector<std::string> all;
-  std::istringstream parts(text);
-  for (std::string part; std::getline(parts, part, ':');) {
-    part.erase(0, part.find_first_not_of(" \t"));
-    part.erase(part.find_last_not_of(" \t") + 1);
+  for (const std::string& written : split_at(text, ":")) {
+    const std::string part = without_blanks(written);
     if (!part.empty()) all.push_back(fs::path(file).parent_path() / part);
   }
   return all;

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <pugixml.hpp>
 
+#include <heapsum/base/split.hpp>
 #include <heapsum/base/read_files.hpp>
 #include <heapsum/programs/build_sources.hpp>
 
@@ -21,10 +22,7 @@ constexpr const char* kPomSources = "//source | //sourceDirectory | //compileSou
 
 /// Maven trims the text, which a comment or a CDATA section may divide.
 std::string trimmed_text_of(const pugi::xml_node& element) {
-  constexpr const char* kSpaces = " \t\r\n";
-  std::string text = pugi::xpath_query("string()").evaluate_string(element);
-  text.erase(text.find_last_not_of(kSpaces) + 1);
-  return text.erase(0, text.find_first_not_of(kSpaces));
+  return without_blanks(pugi::xpath_query("string()").evaluate_string(element));
 }
 
 /// Replaces each ${name} that the pom itself defines by a plain value.

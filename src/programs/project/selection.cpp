@@ -2,12 +2,13 @@
 #include <heapsum/programs/selection.hpp>
 
 #include <algorithm>
-#include <sstream>
 
 #include <fnmatch.h>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+
+#include <heapsum/base/split.hpp>
 
 namespace heapsum::programs {
 
@@ -126,10 +127,8 @@ bool Selection::may_have(std::string_view internal_class,
   for (const std::string& word : words) text += with_dots(word) + ".";
   text += "<init>.<clinit>.";
   const auto has_all_parts = [&](const std::string& glob) {
-    std::istringstream parts(glob.substr(0, glob.find('(')));
-    for (std::string part; std::getline(parts, part, '.');)
-      if (!matches("*." + part + ".*")) return false;
-    return true;
+    return std::ranges::all_of(ended_by(glob.substr(0, glob.find('(')), "."),
+                               [&](const std::string& part) { return matches("*." + part + ".*"); });
   };
   return include_.empty() || words.empty() || std::ranges::any_of(include_, has_all_parts);
 }

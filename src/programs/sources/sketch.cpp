@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include <heapsum/base/literals.hpp>
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
 
@@ -23,15 +24,7 @@ bool is_name_byte(char c) {
 
 /// Returns the length of the comment, literal or space at the start of the text, or 0.
 std::size_t skipped_length(std::string_view text) {
-  if (text.starts_with("//")) return text.find('\n');
-  if (text.starts_with("/*")) return std::min(text.find("*/", 2), text.size()) + 2;
-  for (const std::string_view quote : {R"(""")", "\"", "'"}) {
-    if (!text.starts_with(quote)) continue;
-    std::size_t at = quote.size();
-    while (at < text.size() && !text.substr(at).starts_with(quote))
-      at += text[at] == '\\' ? 2U : 1U;
-    return at + quote.size();
-  }
+  if (const std::size_t length = comment_length(text) + literal_length(text); length > 0) return length;
   return std::isspace(static_cast<unsigned char>(text[0])) != 0 ? 1 : 0;
 }
 

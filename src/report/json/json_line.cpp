@@ -5,7 +5,7 @@
 #include <array>
 #include <cstddef>
 
-#include "../utf8.hpp"
+#include <heapsum/base/unicode.hpp>
 
 namespace heapsum::report {
 
@@ -49,9 +49,9 @@ void append_escaped(unsigned char c, std::string& to) {
       append_escaped(c, to);
       ++at;
     } else {
-      const Utf8Sequence s = utf8_sequence(text.substr(at));
-      to += s.whole ? text.substr(at, s.length) : kReplacement;
-      at += s.length;
+      const auto wide = first_character(text.substr(at));
+      to += wide ? text.substr(at, wide->bytes) : kReplacement;
+      at += wide ? wide->bytes : 1;
     }
   }
   to += '"';

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "utf8.hpp"
+#include <heapsum/base/unicode.hpp>
 
 namespace heapsum::report {
 
@@ -17,13 +17,10 @@ bool is_control(char c) {
 std::string printable(std::string_view text) {
   std::string result;
   while (!text.empty()) {
-    const Utf8Sequence next = static_cast<unsigned char>(text[0]) < 0x80
-                                  ? Utf8Sequence{1, !is_control(text[0])}
-                                  : utf8_sequence(text);
-    const std::string_view character = text.substr(0, next.length);
-    const bool is_kept = next.whole && character != "\xEF\xBF\xBE" && character != "\xEF\xBF\xBF";
-    result += is_kept ? character : kReplacement;
-    text.remove_prefix(next.length);
+    const auto c = first_character(text);
+    const bool is_kept = c && (c->bytes > 1 || !is_control(text[0])) && c->code != 0xFFFE && c->code != 0xFFFF;
+    result += is_kept ? text.substr(0, c->bytes) : kReplacement;
+    text.remove_prefix(c ? c->bytes : 1);
   }
   return result;
 }
