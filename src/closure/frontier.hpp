@@ -54,6 +54,10 @@ struct Move {
   bool is_plain = false;   // all calls up to this one are of plain members, on one instance
 };
 
+inline bool passes_null(const Move& move) {
+  return std::ranges::any_of(move.operands, &From::has_null);
+}
+
 inline bool is_on_handle(const Move& move) {
   return std::ranges::any_of(move.operands, [](From from) {
     return from.kind == From::Kind::held && from.index == kHandle;

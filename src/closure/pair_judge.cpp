@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the search of a pair adds: the comparison after each call, and the calls with values that show a difference.
+#include "pair_judge.hpp"
+
 #include <bit>
 
 #include <heapsum/guard/walk.hpp>
@@ -9,7 +10,6 @@
 
 #include "alike.hpp"
 #include "numbers.hpp"
-#include "search.hpp"
 
 namespace heapsum::closure {
 namespace {
@@ -102,62 +102,67 @@ std::set<std::string> fields_in(World& world, const Run& start, const Run& end, 
 
 }  // namespace
 
-bool Search::compare_versions(Run& run, Move& move) {
+bool PairJudge::judge(const Transition& end) {
+  Run& run = end.run;
+  Move& move = end.move;
   const Member& m = *move.member;
-  const Difference found = differ_at_end(world_, constants_, run, start_.held);
+  const Difference found = differ_at_end(bench_.world, bench_.constants, run, end.start.held);
   move.throws |= run.pair.new_end.kind != semantics::OutcomeKind::returned;
   if (!found || m.is_excluded) return true;
-  if (move.conduct == Conduct::careless || operands_.has_forbidden_null(m, move.operands)) {
-    const bool is_first_null = frontier_[move.state].by.conduct == Conduct::ordinary &&
-                               operands_.has_forbidden_null(m, move.operands);
-    has_nulls_ |= is_first_null;
-    if (is_first_null && shared_.replays_with_null++ < kMostReplaysWithNull &&
-        is_confirmed(move, OtherVersion::Caller::passes_null))
-      shared_.replays_with_null = kMostReplaysWithNull;
+  if (move.conduct == Conduct::careless || bench_.operands.has_forbidden_null(m, move.operands)) {
+    const bool is_first_null = end.from().by.conduct == Conduct::ordinary &&
+                               bench_.operands.has_forbidden_null(m, move.operands);
+    record_.left_out.has_nulls |= is_first_null;
+    if (is_first_null && memory_.replays_with_null++ < kMostReplaysWithNull &&
+        is_confirmed(end, OtherVersion::Caller::passes_null))
+      memory_.replays_with_null = kMostReplaysWithNull;
     return false;
   }
-  const std::set<std::string> fields = fields_in(world_, start_.run, run, found->when);
-  note(m, {Rule::failures_are_confirmed,
-           {},
-           fmt::format("{}, and no calls were found that show it{}", found->what,
-                       fields.size() < 2
-                           ? ""
-                           : fmt::format("; a state keeps only the order of the fields {}",
-                                         fmt::join(fields, ", ")))});
+  const std::set<std::string> fields = fields_in(bench_.world, end.start.run, run, found->when);
+  record_.findings.note(
+      m, {Rule::failures_are_confirmed,
+          {},
+          fmt::format("{}, and no calls were found that show it{}", found->what,
+                      fields.size() < 2
+                          ? ""
+                          : fmt::format("; a state keeps only the order of the fields {}",
+                                        fmt::join(fields, ", ")))});
   if (found->is_of_identity) return false;
   auto& [states, last] = differing_[&m];
   if (std::exchange(last, move.state + 1) != move.state + 1 && std::has_single_bit(++states) &&
-      states <= kLastRepeated && move.conduct == Conduct::ordinary)
-    shared_.has_difference = is_confirmed(move, OtherVersion::Caller::careful);
+      states <= kLastRepeated && move.conduct == Conduct::ordinary &&
+      is_confirmed(end, OtherVersion::Caller::careful))
+    record_.effort.note_difference();
   return false;
 }
 
-bool Search::is_confirmed(const Move& last, OtherVersion::Caller caller) {
-  const std::vector<const Move*> moves = frontier_.moves_to(last);
+bool PairJudge::is_confirmed(const Transition& last, OtherVersion::Caller caller) {
+  const std::vector<const Move*> moves = last.frontier.moves_to(last.move);
   const std::optional<Run> exact =
-      repeated(states_.start_in(*frontier_[0].form, frontier_[0].facts), moves,
-               world_.work() + kWorkOfRepeating);
-  const auto values = exact ? values_of(world_, *exact) : std::nullopt;
+      repeated(bench_.states.start_in(*last.frontier[0].form, last.frontier[0].facts), moves,
+               bench_.world.work() + kWorkOfRepeating);
+  const auto values = exact ? values_of(bench_.world, *exact) : std::nullopt;
   if (!values) return false;
   const std::vector<drivers::TracedCall> calls = calls_of(moves, surface_, *values);
   // The exact run has inserted each test that the calls omit.
   const callers::Caller careful{.rules = {callers::Rule::iterators}};
   return !callers::breach(surface_.api(), drivers::calls_of(calls), careful) &&
-         request_.other->differs(calls, caller);
+         bench_.request.other->differs(calls, caller);
 }
 
-std::optional<Run> Search::repeated(const Start& start, std::span<const Move* const> moves,
-                                    task::Work most) {
+std::optional<Run> PairJudge::repeated(const Start& start, std::span<const Move* const> moves,
+                                       task::Work most) {
   const Move& move = *moves.front();
-  std::vector<Run> ends = move.member != nullptr ? ends_of(move, start) : std::vector{start.run};
+  std::vector<Run> ends =
+      move.member != nullptr ? bench_.calls.ends_of(move, start) : std::vector{start.run};
   for (Run& run : ends) {
-    if (world_.work() > most) break;
+    if (bench_.world.work() > most) break;
     if (run.obstacle) continue;
     Location result;
     if (move.member != nullptr) {
-      const Difference found = differ_at_end(world_, constants_, run, start.held);
+      const Difference found = differ_at_end(bench_.world, bench_.constants, run, start.held);
       if (moves.size() == 1 && found && !found->is_of_identity &&
-          assume_if_possible(world_, run, found->when) && values_of(world_, run))
+          assume_if_possible(bench_.world, run, found->when) && values_of(bench_.world, run))
         return std::move(run);
       const bool throws = run.config.outcome().kind != semantics::OutcomeKind::returned ||
                           run.pair.new_end.kind != semantics::OutcomeKind::returned;
@@ -179,25 +184,32 @@ std::optional<Run> Search::repeated(const Start& start, std::span<const Move* co
   return {};
 }
 
-void Search::add_pair_evidence(Evidence& to) const {
-  const syntax::Program& program = world_.program();
-  for (const syntax::MethodId id : paths_.coverage().entered())
-    to.entered.insert(fmt::format("{}.{}",
-                                  lower::origin_of(program, world_.names(), program[id].owner).name,
-                                  program[id].name));
-  to.uncompared = surface_.other_defaults();
+std::set<std::string> PairJudge::entered() const {
+  std::set<std::string> all;
+  const syntax::Program& program = bench_.world.program();
+  for (const syntax::MethodId id : bench_.paths.coverage().entered())
+    all.insert(fmt::format("{}.{}",
+                           lower::origin_of(program, bench_.world.names(), program[id].owner).name,
+                           program[id].name));
+  return all;
+}
+
+std::set<std::string> PairJudge::uncompared() const {
+  std::set<std::string> all = surface_.other_defaults();
   std::set<std::string> compared;
-  for (const Member* m : operands_.called_twins())
+  for (const Member* m : bench_.operands.called_twins())
     if (m != nullptr) compared.insert(m->receiver + m->signature());
   for (const Member& m : surface_.members()) {
     const auto is_in_old = [&](const Member& old) {
-      return is_driven(old) && old.receiver == without_twins(m.receiver) &&
+      return record_.lessons.is_driven(old) && old.receiver == without_twins(m.receiver) &&
              old.signature() == m.signature();
     };
-    if (!is_driven(m) && !m.is_default && !compared.contains(m.receiver + m.signature()) &&
+    if (!record_.lessons.is_driven(m) && !m.is_default &&
+        !compared.contains(m.receiver + m.signature()) &&
         std::ranges::none_of(surface_.members(), is_in_old))
-      to.uncompared.insert(m.shown());
+      all.insert(m.shown());
   }
+  return all;
 }
 
 }  // namespace heapsum::closure
