@@ -2,6 +2,7 @@
 name: heapsum scan
 on: [push, pull_request]
 permissions:
+  actions: read # upload-sarif needs this in a private repository
   contents: read
   security-events: write
 jobs:
@@ -12,7 +13,7 @@ jobs:
       - name: Install
         id: install
         run: |
-          apt-get update && apt-get install -y git maven zstd libfmt9 libz3-4 libzip4 libseccomp2 libpugixml1v5
+          apt-get update && apt-get install -y git maven zstd libfmt9 libz3-4 libzip4 libseccomp2 libpugixml1v5 libutf8proc2
           git clone --depth 1 "$HEAPSUM" /opt/heapsum
           echo "key=heapsum-debian12-$(uname -m)-$(git -C /opt/heapsum rev-parse HEAD)" >> "$GITHUB_OUTPUT"
           echo /opt/heapsum/build/release >> "$GITHUB_PATH"
