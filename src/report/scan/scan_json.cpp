@@ -8,6 +8,7 @@
 
 #include <heapsum/base/text_file.hpp>
 
+#include "json/defect_json.hpp"
 #include "json/json_parts.hpp"
 
 namespace heapsum::report {
