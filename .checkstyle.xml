@@ -6,7 +6,7 @@
   <!-- An overlay may replace one of the two methods, and keep the other from the JDK. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="EqualsHashCode"/>
-    <property name="files" value="/src/models/"/>
+    <property name="files" value="/src/java/models/"/>
   </module>
   <module name="TreeWalker">
     <module name="AvoidDoubleBraceInitialization"/>

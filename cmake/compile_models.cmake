@@ -1,5 +1,5 @@
 # Compiles the Java models below ROOT with JAVAC, and writes OUT, a C++ file with their class files and the Javalite models.
-set(folder ${ROOT}/src/models)
+set(folder ${ROOT}/src/java/models)
 get_filename_component(classes ${OUT}.classes ABSOLUTE)
 file(GLOB_RECURSE sources ${folder}/required/*.java ${folder}/faster/*.java)
 file(REMOVE_RECURSE ${classes})
@@ -54,7 +54,7 @@ foreach(path IN LISTS sources)
   string(APPEND lawful "extern const LawfulClass k${name}{\"heapsum/${name}\", ${bytes}, R\"java(${text})java\"sv};\n")
 endforeach()
 
-file(GLOB texts ${ROOT}/src/lower/models/texts/*.txt)
+file(GLOB texts ${ROOT}/src/java/lower/models/texts/*.txt)
 foreach(path IN LISTS texts)
   file(READ ${path} text)
   string(APPEND javalite "R\"heapsum_models(${text})heapsum_models\"sv,\n")

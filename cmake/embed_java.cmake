@@ -1,9 +1,9 @@
-# Each src/PATH.java is part of the program: `#include <embedded/PATH.java.inc>` is its text, as a string literal.
-file(GLOB_RECURSE java_sources RELATIVE ${PROJECT_SOURCE_DIR}/src CONFIGURE_DEPENDS src/*.java)
+# Each src/java/PATH.java is part of the program: `#include <embedded/PATH.java.inc>` is its text, as a string literal.
+file(GLOB_RECURSE java_sources RELATIVE ${PROJECT_SOURCE_DIR}/src/java CONFIGURE_DEPENDS src/java/*.java)
 list(FILTER java_sources EXCLUDE REGEX "^models/")
 foreach(source IN LISTS java_sources)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS src/${source})
-  file(READ src/${source} java_text)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS src/java/${source})
+  file(READ src/java/${source} java_text)
   file(CONFIGURE OUTPUT generated/embedded/${source}.inc CONTENT "R\"heapsum_java(@java_text@)heapsum_java\"\n" @ONLY)
 endforeach()
 
@@ -15,8 +15,8 @@ file(CONFIGURE OUTPUT generated/embedded/fuzzer_sources.inc CONTENT "@java_text@
 
 # The models are one generated file, so that a change of one compiles no other C++.
 find_program(HEAPSUM_JAVAC javac HINTS $ENV{JAVA_HOME}/bin REQUIRED)
-file(GLOB_RECURSE model_files CONFIGURE_DEPENDS src/models/required/*.java src/models/faster/*.java src/models/abstract/*.java
-     src/models/elements/*.java src/lower/models/texts/*.txt)
+file(GLOB_RECURSE model_files CONFIGURE_DEPENDS src/java/models/required/*.java src/java/models/faster/*.java src/java/models/abstract/*.java
+     src/java/models/elements/*.java src/java/lower/models/texts/*.txt)
 file(CONFIGURE OUTPUT generated/model_files.txt CONTENT "${model_files}")  # changes when a model is deleted
 add_custom_command(OUTPUT embedded_models.cpp
   COMMAND ${CMAKE_COMMAND} -DOUT=embedded_models.cpp -DROOT=${PROJECT_SOURCE_DIR} -DJAVAC=${HEAPSUM_JAVAC}
@@ -25,6 +25,6 @@ add_custom_command(OUTPUT embedded_models.cpp
 target_sources(heapsum_models PRIVATE ${PROJECT_BINARY_DIR}/embedded_models.cpp)
 set_source_files_properties(${PROJECT_BINARY_DIR}/embedded_models.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 
-foreach(room drivers jml jvm)
+foreach(room drivers jml jvm projects)
   target_include_directories(heapsum_${room} PRIVATE ${PROJECT_BINARY_DIR}/generated)
 endforeach()

@@ -5,7 +5,7 @@ include(CMakePackageConfigHelpers)
 # All rooms but those of the command line, as one library.
 set(objects "")
 foreach(room IN LISTS HEAPSUM_ROOMS)
-  if(NOT room MATCHES "^(options|cli)$")
+  if(NOT room MATCHES "^(options|cli|arguments|tool)$")
     list(APPEND objects $<TARGET_OBJECTS:heapsum_${room}>)
   endif()
 endforeach()

@@ -11,7 +11,7 @@ set(usual <algorithm> <array> <bit> <chrono> <cstdint> <deque> <functional> <ite
 # out: g++ instantiates the templates of a precompiled header again in each unit, and few units need those two.
 set(machine ${usual} <atomic> <iomanip> <iostream> <mutex> <numeric> <heapsum/explore/engine.hpp>)
 set(on_machine unfold bisim certify counting report programs drivers task java jvm apps_check apps_testgen apps_contract apps_effects apps_enumerate
-               apps_equiv apps_prob apps_scan closure api options cli)
+               apps_equiv apps_prob apps_scan closure api options cli naming projects findings attempts arguments tool)
 # What runs at each step is optimized for speed and is few files, each large. A limit on how much a file may grow by
 # inlining, made for files of usual length, would hold back what many files make together.
 # The last three are the inner loops of a check of Java, and are not in the core build.
@@ -43,4 +43,7 @@ foreach(room IN LISTS HEAPSUM_ROOMS)
     precompile(heapsum_${room} usual)
   endif()
 endforeach()
-precompile(heapsum machine)
+precompile(heapsum-core machine)
+if(HEAPSUM_FULL)
+  precompile(heapsum machine)
+endif()

@@ -27,6 +27,9 @@ function(add_to_variant variant module)
 endfunction()
 
 foreach(module IN LISTS HEAPSUM_CORE)
+  if(NOT module IN_LIST HEAPSUM_ROOMS)
+    continue()
+  endif()
   add_to_variant(checked ${module} -O1)
   add_to_variant(sanitized ${module} -Og -g1 ${HEAPSUM_SANITIZERS})
 endforeach()
@@ -39,6 +42,10 @@ foreach(module IN LISTS HEAPSUM_ROOMS)
   endif()
 endforeach()
 
+if(NOT HEAPSUM_FULL)
+  return()
+endif()
+
 # The linker keeps the first copy of an inline function, which must be a sanitized one.
 set(HEAPSUM_core_sanitized_OBJECTS ${HEAPSUM_checked_OBJECTS})
 foreach(module IN LISTS HEAPSUM_SANITIZED_CORE)
@@ -46,8 +53,8 @@ foreach(module IN LISTS HEAPSUM_SANITIZED_CORE)
   list(PREPEND HEAPSUM_core_sanitized_OBJECTS $<TARGET_OBJECTS:heapsum_${module}_sanitized>)
 endforeach()
 
-add_executable(heapsum_sanitized_binary EXCLUDE_FROM_ALL src/cli/main.cpp ${HEAPSUM_sanitized_OBJECTS})
-target_link_libraries(heapsum_sanitized_binary PRIVATE heapsum_cli)
+add_executable(heapsum_sanitized_binary EXCLUDE_FROM_ALL src/commands/main.cpp src/commands/start.cpp ${HEAPSUM_sanitized_OBJECTS})
+target_link_libraries(heapsum_sanitized_binary PRIVATE heapsum_tool)
 target_link_options(heapsum_sanitized_binary PRIVATE ${HEAPSUM_sanitized_LINK})
 set_target_properties(heapsum_sanitized_binary PROPERTIES
   OUTPUT_NAME heapsum RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/sanitized)

@@ -52,11 +52,11 @@ for room, places in folders.items():
                 complaints.append(f"{file.relative_to(root)}:{number}: error: ask heapsum/solver/z3_solvers.hpp for a solver")
         if room.startswith(("apps/check", "apps/scan", "apps/view", "closure", "cli")):
             if given := GIVES_VERDICT.search(re.sub(r"\s+", " ", file.read_text())):
-                complaints.append(f"{file.relative_to(root)}: error: '{given[0]}': only src/verdict gives a verdict of check")
+                complaints.append(f"{file.relative_to(root)}: error: '{given[0]}': only src/commands/verdict gives a verdict of check")
 for room in sees:
     for unused in sorted(sees[room] - used[room]):
         complaints.append(f"docs/rooms.txt: error: {room} never looks at {unused}")
-for module in (root / "src/lower", root / "src/assumptions"):  # their folders include each other one way
+for module in (root / "src/java/lower", root / "src/java/assumptions"):  # their folders include each other one way
     order = graphlib.TopologicalSorter()
     for file in sorted(module.rglob("*.?pp")):
         for name in re.findall(r'#include "(.*\.hpp)"', file.read_text()):
@@ -75,7 +75,7 @@ AFFIX = re.compile(r"""[^\s{]*[a-z]!  |  .*(\$\$|--)Lambda.*  |  [ ]?\(model\)  
                      |  (j|is|init|initialise|start|failed|Class|Object|constant(-for)?|kept-in|promised-to-be)-(\{\}|methods)?
                      |  -(of-|of-any|fields|before)""", re.X)
 LAYOUT_FIELD = re.compile(r".*\b(elementData|elementCount)\b.*|coder|accessOrder")
-LAYOUTS = {root / "src/java/layout.cpp", root / "include/heapsum/java/layout.hpp"}
+LAYOUTS = {root / "src/java/java/layout.cpp", root / "include/heapsum/java/layout.hpp"}
 LITERAL = re.compile(r"""//.*|'(?:\\.|[^'\\])'|"((?:\\.|[^"\\])*)["]""")
 
 
@@ -94,7 +94,7 @@ for room, places in folders.items():
                 check_spelling(room, file, number, literal)
 
 
-# The clients of src/analysis read no lambda themselves, and those that support exit code 0 look for no write themselves.
+# The clients of src/java/analysis read no lambda themselves, and those that support exit code 0 look for no write themselves.
 PROVING = ["apps/equiv/java/callers", "apps/equiv/java/initializer_reach", "closure/observers", "assumptions/inputs/pipelines",
            "programs/contracts/obligations", "lower/initialisers/statements", "apps/check/grounds/audit",
            "apps/equiv/ledger/audit", "closure/audit"]

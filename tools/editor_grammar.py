@@ -58,15 +58,15 @@ def include(*names: str) -> list[Rule]:
 
 
 def word_rules() -> list[Rule]:
-    reserved = literals("src/syntax/words.cpp", r"kReservedBy\w+ =.*?;")
-    types = literals("src/syntax/numbers.hpp", r"kNumberTypes\[\] =.*?;") | {"bool"}
-    types |= literals("src/syntax/untyped/inference.hpp", r"kUnit =.*?;")
-    attributes = literals("src/syntax/read/attribute_words.hpp", r"^inline constexpr.*?;")
+    reserved = literals("src/core/syntax/words.cpp", r"kReservedBy\w+ =.*?;")
+    types = literals("src/core/syntax/numbers.hpp", r"kNumberTypes\[\] =.*?;") | {"bool"}
+    types |= literals("src/core/syntax/untyped/inference.hpp", r"kUnit =.*?;")
+    attributes = literals("src/core/syntax/read/attribute_words.hpp", r"^inline constexpr.*?;")
     operators = literals("include/heapsum/syntax/operators.def", r'^[A-Z]+\(\w+, +"[^"]+"')
-    operators |= literals("src/syntax/infix.hpp", r'^ +\{"[^"]+"|k\w+Equal = .*?;') | SIGNS
+    operators |= literals("src/core/syntax/infix.hpp", r'^ +\{"[^"]+"|k\w+Equal = .*?;') | SIGNS
     signs = {word for word in operators if not word[0].isalpha()}
-    heads = literals("src/syntax/read/expression_parser.cpp", r"kKeywords\[\] =.*?;")
-    heads |= literals("src/syntax/words.cpp", r"kOfContracts =.*?;") | (operators - signs) | HEADS
+    heads = literals("src/core/syntax/read/expression_parser.cpp", r"kKeywords\[\] =.*?;")
+    heads |= literals("src/core/syntax/words.cpp", r"kOfContracts =.*?;") | (operators - signs) | HEADS
     infix = one_of(signs | {"and", "or", "instanceof", "at"})
     return [
         # A word that is not reserved is a keyword only at the head of a list, and a variable before an infix operator.

@@ -11,7 +11,7 @@ mkdir -p "$corpus"
 
 compile() {
   "$compiler" -std=c++20 -g -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all \
-    -DHEAPSUM_CHECKS_ABORT -Iinclude -Iproofs-tests/support "$@" "proofs-tests/fuzz/${target}_fuzz.cpp" src/base/*.cpp \
+    -DHEAPSUM_CHECKS_ABORT -Iinclude -Iproofs-tests/support "$@" "proofs-tests/fuzz/${target}_fuzz.cpp" src/core/base/*.cpp \
     -lfmt -lzip -o "build/fuzz/${target}_fuzz"
 }
 
@@ -97,17 +97,17 @@ some_classes() {
 longest=10
 case "$target" in
   reader)
-    compile -Isrc/syntax src/syntax/**/*.cpp proofs-tests/support/generate/program_outline.cpp
+    compile -Isrc/syntax src/core/syntax/**/*.cpp proofs-tests/support/generate/program_outline.cpp
     our_programs
     more=(-dict=proofs-tests/fuzz/javalite.dict)
     ;;
   classfile)
-    compile -Isrc/classfile src/classfile/**/*.cpp
+    compile -Isrc/classfile src/java/classfile/**/*.cpp
     some_classes
     more=(-max_len=8192)
     ;;
   archive)
-    compile -Isrc/classfile src/classfile/**/*.cpp proofs-tests/support/java/*_bytes.cpp
+    compile -Isrc/classfile src/java/classfile/**/*.cpp proofs-tests/support/java/*_bytes.cpp
     more=(-max_len=4096)
     ;;
   lowering)

@@ -22,7 +22,7 @@ cards = {}
 joins = {}
 unfoldings = {}
 fires = set()
-for file in sorted([*(root / "semantics").rglob("*.cpp"), *(root / "src/unfold").rglob("*.cpp")]):
+for file in sorted([*(root / "semantics").rglob("*.cpp"), *(root / "src/core/unfold").rglob("*.cpp")]):
     text = file.read_text()
     fires |= set(re.findall(r"RuleId::(\w+)", text))
     for block in re.findall(r"(?:^ *//.*\n)+", text, re.M):

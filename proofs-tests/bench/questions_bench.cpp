@@ -6,7 +6,7 @@
 #include <benchmark/benchmark.h>
 
 #include <heapsum/explore/engine.hpp>
-#include <heapsum/programs/target.hpp>
+#include <heapsum/projects/targets.hpp>
 #include <heapsum/solver/chain.hpp>
 
 namespace heapsum {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Random method bodies for fixed families of classes. They often use what few programs of src/generate reach.
+// Random method bodies for fixed families of classes. They often use what few programs of src/core/generate reach.
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,7 @@
 //
 //   clang++ -std=c++20 -g -O1 -fsanitize=fuzzer,address,undefined -Iinclude -Iproofs-tests/support
 //     proofs-tests/fuzz/reader_fuzz.cpp proofs-tests/support/generate/program_outline.cpp
-//     src/syntax/*.cpp src/base/*.cpp -lfmt -o build/reader_fuzz
+//     src/core/syntax/*.cpp src/core/base/*.cpp -lfmt -o build/reader_fuzz
 //   build/reader_fuzz -dict=proofs-tests/fuzz/javalite.dict CORPUS
 #include <cstdio>
 #include <cstdlib>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The simplifier's rules [src/guard/rules.hpp], one by one: each fires on its shapes, with the
+// The simplifier's rules [src/core/guard/rules.hpp], one by one: each fires on its shapes, with the
 // result that its line promises; Z3 shows that before and after agree under all values; near misses
 // leave it quiet. Booleans stand for arbitrary formulas, since nothing is known of them.
-#include "../../src/guard/rules.hpp"
+#include "../../src/core/guard/rules.hpp"
 
 #include <algorithm>
 #include <cstdint>

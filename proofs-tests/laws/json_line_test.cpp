@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // JSON that is written by hand is JSON: any bytes come out as the library would write them, and are
 // read back as what they were, but for what is no UTF-8.
-#include "../../src/report/json/json_line.hpp"
+#include <heapsum/report/json/json_line.hpp>
 
 #include <cstdint>
 #include <string>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Conditions that are shown say the least, and no less: with Z3 as judge, what is left of a conjunction of
 // comparisons is equivalent to it. Each rule fires where it should, and is quiet where it should be.
-#include "../../src/report/describe/least.hpp"
+#include <heapsum/report/describe/least.hpp>
 
 #include <cstdint>
 #include <limits>

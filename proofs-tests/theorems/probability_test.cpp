@@ -11,7 +11,7 @@
 #include <gtest/gtest.h>
 
 #include <heapsum/apps/prob/prob.hpp>
-#include <heapsum/report/describe.hpp>
+#include <heapsum/naming/named_places.hpp>
 #include <heapsum/syntax/print.hpp>
 
 #include "javalite_text.hpp"

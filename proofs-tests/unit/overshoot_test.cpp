@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The watchdog's decisions, on readings that the tests make up.
-#include "../../src/cli/budget/overshoot.hpp"
+#include <heapsum/cli/budget/overshoot.hpp>
 
 #include <gtest/gtest.h>
 

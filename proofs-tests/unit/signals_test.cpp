@@ -12,8 +12,8 @@
 
 #include <heapsum/prover/prove.hpp>
 
-#include "../../src/cli/supervisor/stall.hpp"
-#include "../../src/cli/supervisor/supervisor.hpp"
+#include <heapsum/cli/supervisor/supervisor.hpp>
+#include "../../src/core/cli/supervisor/stall.hpp"
 #include "javalite_text.hpp"
 
 namespace heapsum::testing::signals_test {

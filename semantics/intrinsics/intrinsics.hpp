@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Intrinsics: static methods with the attribute :intrinsic, which the machine computes in one step, as a term or a guarded set,
-// where their bodies would fork. The bodies are their meaning (src/models/required/java/lang/HeapsumIntrinsics.java).
+// where their bodies would fork. The bodies are their meaning (src/java/models/required/java/lang/HeapsumIntrinsics.java).
 // A method is recognised by its name up to the first '-', and by its types.
 #pragma once
 

@@ -17,11 +17,11 @@ WITH_BODY = re.compile(r"^  (?=\S)[^=(\n]*?([\w$]+)\([^)]*\)[\w ,.]*\{", re.M)
 
 def modelled() -> Methods:
     methods: Methods = collections.defaultdict(set)
-    for file in (ROOT / "src/lower/models/texts").glob("*.txt"):
+    for file in (ROOT / "src/java/lower/models/texts").glob("*.txt"):
         for owner, name in re.findall(r"^(java/\S+) (?:native-|open-)?([\w<>]+) \(", file.read_text(), re.M):
             methods[owner].add(name)
-    for file in (ROOT / "src/models").glob("*/java/**/*.java"):
-        owner = "/".join(file.relative_to(ROOT / "src/models").with_suffix("").parts[1:]).partition("_")[0]
+    for file in (ROOT / "src/java/models").glob("*/java/**/*.java"):
+        owner = "/".join(file.relative_to(ROOT / "src/java/models").with_suffix("").parts[1:]).partition("_")[0]
         source = file.read_text()
         methods[owner] |= set(WITH_BODY.findall(source)) | ({"<init>"} if f"public {file.stem}(" in source else set())
     return methods

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Java methods for the words of a lemma: `field$f(t)`, and `measure$m(t)` for valid, nodes, min, max and the passes.
 
-They follow src/unfold/summaries/invariant. Those that depend on the invariant run copies of the mutant's own checker.
+They follow src/core/unfold/summaries/invariant. Those that depend on the invariant run copies of the mutant's own checker.
 The copies burn no fuel, so evaluating a lemma does not shorten the method's run.
 """
 import re

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-JAVA_BASE = [ROOT / "src/models/required", ROOT / "src/models/faster", ROOT / "proofs-tests/java/library"]  # they patch it
-HELPER = ROOT / "src/jvm/helper"
-LIBRARY = ROOT / "src/programs/library"  # its classes use Any, which is in no folder of its package
+JAVA_BASE = [ROOT / "src/java/models/required", ROOT / "src/java/models/faster", ROOT / "proofs-tests/java/library"]  # they patch it
+HELPER = ROOT / "src/java/jvm/helper"
+LIBRARY = ROOT / "src/java/projects/library"  # its classes use Any, which is in no folder of its package
 # The tests' own programs, with javac's options for each. All other Java in proofs-tests is input or stored output.
 TEST_PROGRAMS: dict[Path, tuple[str, ...]] = {
     ROOT / "proofs-tests/java/analysis": ("-sourcepath", f"{ROOT}/proofs-tests/java/input_classes", "--add-exports",
@@ -18,7 +18,7 @@ TEST_PROGRAMS: dict[Path, tuple[str, ...]] = {
     ROOT / "proofs-tests/java/input_classes": (),
     ROOT / "proofs-tests/java/library/java/lang": (),
     ROOT / "proofs-tests/java/models/sequences": (),
-    ROOT / "proofs-tests/java/models/abstract/heapsum/models": ("-sourcepath", f"{ROOT}/src/models/abstract"),
+    ROOT / "proofs-tests/java/models/abstract/heapsum/models": ("-sourcepath", f"{ROOT}/src/java/models/abstract"),
 }
 SEALING = re.compile(r"\b(?:non-)?sealed(?=[\s\w]*\b(?:class|interface)\b)|\bpermits\s+[\w.]+(?:,\s*[\w.]+)*(?=\s*\{)")
 JAVAC = ["javac", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-encoding", "UTF-8", "-proc:none", "-implicit:none",
@@ -44,7 +44,7 @@ def java_release() -> int:
 
 
 def helper(release: int) -> Program:
-    """The replay helper has two variants, and a JDK compiles only one (src/jvm/helper.cpp)."""
+    """The replay helper has two variants, and a JDK compiles only one (src/java/jvm/helper.cpp)."""
     folders = (HELPER, HELPER / "fuzzing", HELPER / "walks", HELPER / ("classfile" if release >= 24 else "asm"))
     exports = () if release >= 24 else ("--add-exports", "java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED")
     return Program(folders, ("-sourcepath", ":".join(map(str, folders)), *exports))

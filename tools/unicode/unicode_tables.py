@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Prints src/models/faster/java/lang/UnicodeTables.java.
+"""Prints src/java/models/faster/java/lang/UnicodeTables.java.
 
 usage: unicode_tables.py JAVA_17 JAVA_21 JAVA_25      the `java` programs of these JDKs
 """

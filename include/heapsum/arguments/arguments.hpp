@@ -15,7 +15,7 @@
 #include <heapsum/apps/prob/sample.hpp>
 #include <heapsum/apps/scan/scan.hpp>
 #include <heapsum/apps/testgen/testgen.hpp>
-#include <heapsum/options/equiv.hpp>
+#include <heapsum/arguments/equiv.hpp>
 #include <heapsum/options/options.hpp>
 #include <heapsum/projects/java_options.hpp>
 

@@ -9,7 +9,7 @@
 // each successor of the right state represents at least one (soundness). The pairs go on until both
 // have ended, with the same outcome.
 //
-// A pair that is the same as an earlier pair on its way is not walked again (src/bisim/recurrence.hpp):
+// A pair that is the same as an earlier pair on its way is not walked again (src/core/bisim/recurrence.hpp):
 // the walk from here would be the walk from there. Endless runs of a program end this way, unless
 // --unwind cuts them before.
 //

@@ -50,7 +50,7 @@ struct Parting {
   std::string where, left, right;
 };
 
-/// Why two states are related (src/bisim/evidence.hpp).
+/// Why two states are related (src/core/bisim/evidence.hpp).
 struct Evidence;
 using EvidencePtr = std::shared_ptr<const Evidence>;
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include <heapsum/explore/concrete.hpp>
-#include <heapsum/report/check.hpp>
-#include <heapsum/report/java_view.hpp>
+#include <heapsum/findings/check.hpp>
+#include <heapsum/naming/java_view.hpp>
 
 namespace heapsum::blame {
 

@@ -9,8 +9,8 @@
 #include <heapsum/analysis/data_flow.hpp>
 #include <heapsum/callers/refusals.hpp>
 #include <heapsum/classfile/class_path.hpp>
-#include <heapsum/programs/project.hpp>
-#include <heapsum/report/check.hpp>
+#include <heapsum/findings/check.hpp>
+#include <heapsum/projects/project.hpp>
 
 namespace heapsum::blame {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include <heapsum/drivers/drivers.hpp>
-#include <heapsum/report/check.hpp>
+#include <heapsum/findings/check.hpp>
 
 namespace heapsum::blame {
 

@@ -17,7 +17,7 @@
 #include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
 #include <heapsum/jvm/orders.hpp>
-#include <heapsum/programs/project.hpp>
+#include <heapsum/projects/project.hpp>
 #include <heapsum/task/task.hpp>
 
 namespace heapsum::calls {

@@ -9,7 +9,7 @@
 #include <heapsum/calls/schedule.hpp>
 #include <heapsum/drivers/drivers.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
-#include <heapsum/programs/project.hpp>
+#include <heapsum/projects/project.hpp>
 
 namespace heapsum::calls {
 

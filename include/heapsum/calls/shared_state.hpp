@@ -8,7 +8,7 @@
 #include <vector>
 
 #include <heapsum/callers/api.hpp>
-#include <heapsum/programs/project.hpp>
+#include <heapsum/projects/project.hpp>
 
 namespace heapsum::calls {
 

@@ -2,7 +2,7 @@
 // Checks with Z3 that the paths of a summary are exact, without the engine's solvers or its rules for the heap (docs/diff.md).
 //
 // Promise: if no path has a flaw, `finish` finds none and no query stays open, then each input within the bounds takes exactly one
-// of the paths, which has its decisions, outcome, result and final heap. src/certify/README.md has the argument.
+// of the paths, which has its decisions, outcome, result and final heap. src/core/certify/README.md has the argument.
 #pragma once
 
 #include <cstdint>

@@ -13,8 +13,8 @@
 #include <heapsum/cli/cli.hpp>
 #include <heapsum/cluster/job.hpp>
 
-#include "../../../src/cli/interrupt.hpp"
-#include "../../../src/cli/supervisor/last_reports.hpp"
+#include <heapsum/cli/interrupt.hpp>
+#include <heapsum/cli/supervisor/last_reports.hpp>
 
 namespace heapsum::cli {
 
@@ -89,7 +89,8 @@ class CommandOf final : public Command {
 
   int run(cluster::Job* job) override {
     // An interrupt also ends javac and lowering.
-    if constexpr (requires { given_.what.budget.cancel; }) given_.what.budget.cancel = &interrupted();
+    if constexpr (requires { given_.what.budget.cancel; })
+      given_.what.budget.cancel = &interrupted();
     return actions_.run(given_, job);
   }
 

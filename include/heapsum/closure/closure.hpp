@@ -19,7 +19,7 @@
 #include <heapsum/callers/structures.hpp>
 #include <heapsum/drivers/call_drivers.hpp>
 #include <heapsum/drivers/drivers.hpp>
-#include <heapsum/report/check.hpp>
+#include <heapsum/findings/check.hpp>
 
 namespace heapsum::closure {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The transport between the ranks of a job. src/mpi implements it. One thread at a time calls it.
+// The transport between the ranks of a job. src/commands/mpi implements it. One thread at a time calls it.
 #pragma once
 
 #include <cstddef>

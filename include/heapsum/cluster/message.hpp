@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The messages between rank 0, which runs the command, and the other ranks, its helpers. src/cluster/README.md has their order.
+// The messages between rank 0, which runs the command, and the other ranks, its helpers. src/core/cluster/README.md has their order.
 // On the wire, a message is a version, a CRC-32 and its encoding.
 #pragma once
 

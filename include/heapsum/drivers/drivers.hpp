@@ -20,6 +20,7 @@
 #include <heapsum/java/scenario.hpp>
 #include <heapsum/jvm/draws.hpp>
 #include <heapsum/programs/target.hpp>
+#include <heapsum/projects/java_subject.hpp>
 
 namespace heapsum::drivers {
 

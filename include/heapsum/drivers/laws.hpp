@@ -9,7 +9,7 @@
 
 #include <heapsum/cage/run.hpp>
 #include <heapsum/drivers/drivers.hpp>
-#include <heapsum/programs/selection.hpp>
+#include <heapsum/projects/selection.hpp>
 
 namespace heapsum::drivers {
 

@@ -6,10 +6,10 @@
 // and numbers do not fit together is found out too.
 //
 // A query with the answer no costs a walk through all inputs that the path admits. So that search takes turns with a walk through
-// the invariant's execution tree, which all queries share (src/explore/completions/shape_tree.hpp). Where the input has an array of
+// the invariant's execution tree, which all queries share (src/core/explore/completions/shape_tree.hpp). Where the input has an array of
 // references, such as the buckets of a hash table, that tree is too large, and a graph of the array's elements gets turns too
-// (src/explore/completions/segment_graph.hpp). If the invariant checks several structures, the later ones are also searched without
-// the earlier ones (src/explore/completions/later_structures.hpp).
+// (src/core/explore/completions/segment_graph.hpp). If the invariant checks several structures, the later ones are also searched without
+// the earlier ones (src/core/explore/completions/later_structures.hpp).
 //
 //   differs: LISSA decides numbers too, one candidate after the other, and forgets the path's own constraints on them.
 #pragma once

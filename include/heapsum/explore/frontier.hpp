@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The search order: which of the states that wait is followed next. A strategy is a file of
-// src/explore/frontier; the loop that drives it is in src/explore/search.cpp.
+// src/core/explore/frontier; the loop that drives it is in src/core/explore/search.cpp.
 //
 // The loop takes a state from the frontier and steps it in place. At a fork the state becomes its
 // first successor and goes on; the others are handed to the frontier. It takes the next state when

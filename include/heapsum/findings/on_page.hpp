@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include <heapsum/report/check.hpp>
+#include <heapsum/findings/check.hpp>
+#include <heapsum/findings/probability.hpp>
 #include <heapsum/report/page.hpp>
-#include <heapsum/report/probability.hpp>
 
 namespace heapsum::report {
 

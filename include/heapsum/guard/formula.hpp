@@ -16,7 +16,7 @@
 //   s is t            over floats or doubles: they have the same bits
 //
 // `Terms` is the table of one run: it owns the nodes, and all formulas are built by its verbs,
-// which simplify once and locally (rules: src/guard/rules.hpp, number_rules.hpp). Handles of different tables never
+// which simplify once and locally (rules: src/core/guard/rules.hpp, number_rules.hpp). Handles of different tables never
 // mix. The operands of a conjunction are ordered by what they say, not by when they were made, so
 // that a state's formulas look the same whatever was explored before it.
 // Read next: oracle.hpp.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A method of Java that is run by its contract wherever it is called. What its clauses ask is text of Javalite, as
-// src/lower/models/models.hpp has it: things of Java stand in braces, its parameters are p0, p1 and so on.
+// src/java/lower/models/models.hpp has it: things of Java stand in braces, its parameters are p0, p1 and so on.
 #pragma once
 
 #include <cstdint>

@@ -39,7 +39,7 @@ struct Demand {
   /// Once it has expired, lowering gives up and leaves unsupported bodies.
   Budget budget{};
   Extent extent = Extent::all();
-  /// Strings and collections have the models of src/models/abstract. Only the prover can evaluate such a program.
+  /// Strings and collections have the models of src/java/models/abstract. Only the prover can evaluate such a program.
   bool has_abstract_models = false;
 };
 

@@ -44,7 +44,7 @@ struct Printing {
   std::string value, coder;    // fields
 };
 
-/// The parts of a program with abstract models that have a meaning beyond Javalite (src/models/abstract/README.md).
+/// The parts of a program with abstract models that have a meaning beyond Javalite (src/java/models/abstract/README.md).
 struct AbstractModels {
   std::map<syntax::MethodId, std::string> primitives{};  // with their names in Primitives.java
   std::set<std::string> of_identity{};  // Javalite classes for which hasOnlyIdentity holds

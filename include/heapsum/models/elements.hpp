@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The classes of --elements lawful, from src/models/elements. Lowering, replays and generated tests all run this one code.
+// The classes of --elements lawful, from src/java/models/elements. Lowering, replays and generated tests all run this one code.
 #pragma once
 
 #include <string_view>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The models of library code that are embedded in the program. src/models/README.md says how to write one.
+// The models of library code that are embedded in the program. src/java/models/README.md says how to write one.
 #pragma once
 
 #include <span>
@@ -12,7 +12,7 @@ namespace heapsum::models {
 enum class Selection {
   required,  // the library's bytecode runs wherever it can
   all,
-  abstract  // the required models, and those of src/models/abstract
+  abstract  // the required models, and those of src/java/models/abstract
 };
 
 /// The package of the abstract models that replace no public class, such as Primitives and the iterators.

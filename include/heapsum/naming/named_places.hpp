@@ -6,8 +6,8 @@
 #include <set>
 #include <string>
 
+#include <heapsum/naming/java_view.hpp>
 #include <heapsum/report/describe.hpp>
-#include <heapsum/report/java_view.hpp>
 
 namespace heapsum::report {
 

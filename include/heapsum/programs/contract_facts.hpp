@@ -17,7 +17,7 @@ struct TrustedByContract {
   std::string proved_by{};  // "C.m": a run that finds this method safe does not trust it
 };
 
-/// The methods of src/jml/Jml.java that have a proof rule of their own, where the program has them.
+/// The methods of src/java/jml/Jml.java that have a proof rule of their own, where the program has them.
 struct ContractPrimitives {
   std::optional<syntax::MethodId> each{}, test_at{}, total{}, value_at{}, loop_head{};
   std::vector<syntax::MethodId> snapshots{};

@@ -20,7 +20,8 @@ class Language {
   /// True if the name may stand for code of this language, also for a folder or an archive of it.
   [[nodiscard]] virtual bool may_name(const std::string& program) const = 0;
   /// As programs::read.
-  [[nodiscard]] virtual Result<Target, std::string> read(const Wanted& wanted, double timeout_seconds,
+  [[nodiscard]] virtual Result<Target, std::string> read(const Wanted& wanted,
+                                                         double timeout_seconds,
                                                          const Probe& probe) const = 0;
   [[nodiscard]] virtual std::shared_ptr<const report::FrontEnd> front_end(
       const Target& target) const = 0;

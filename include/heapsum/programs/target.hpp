@@ -35,10 +35,10 @@ struct Target {
   syntax::Program program;
   std::shared_ptr<const syntax::Program>
       code{};  // where methods are run by their contract: the same with their own bodies
-  std::vector<std::string> assumed{};         // those invariants that say something of the entry
-  std::vector<std::string> in_regions{};      // fields and parameters that are in regions
-  OfLanguage origin{};  // of a program that was translated
-  std::vector<std::string> not_checked{};         // of the entry's contract
+  std::vector<std::string> assumed{};      // those invariants that say something of the entry
+  std::vector<std::string> in_regions{};   // fields and parameters that are in regions
+  OfLanguage origin{};                     // of a program that was translated
+  std::vector<std::string> not_checked{};  // of the entry's contract
   ContractFacts contracts{};
   std::vector<ClausePlace> clauses{};          // of all contracts of the source
   std::chrono::steady_clock::duration took{};  // to compile and lower a Java program

@@ -43,11 +43,11 @@ struct Wanted {
   std::vector<std::string> assumed;  // C.m, …: invariants, before the entry
   Purpose purpose = Purpose::run;
   Contracts contracts = Contracts::applied;
-  syntax::ByContract by_contract{};    // methods that are run by their contract
+  syntax::ByContract by_contract{};  // methods that are run by their contract
   std::vector<RegionOf> regions{};
-  bool is_ours = false;         // the source was made here: what javac says of it is for nobody
-  std::string encoding{};       // of text files without a byte order mark; empty: UTF-8
-  std::vector<std::string> more{};                // further files, folders, jars and packages
+  bool is_ours = false;             // the source was made here: what javac says of it is for nobody
+  std::string encoding{};           // of text files without a byte order mark; empty: UTF-8
+  std::vector<std::string> more{};  // further files, folders, jars and packages
   std::optional<syntax::Keeps> keeps{};  // the invariants of `assumed` must hold afterwards too
   Budget budget{};                       // stops javac and lowering; it has no deadline
   /// The classes that --scope or a heap file names, as they are written. They stay inputs beside lawful elements.

@@ -12,9 +12,9 @@
 
 #include <heapsum/lower/code_supply.hpp>
 #include <heapsum/lower/lower.hpp>
-#include <heapsum/programs/java_subject.hpp>
 #include <heapsum/programs/target.hpp>
 #include <heapsum/projects/java_options.hpp>
+#include <heapsum/projects/java_subject.hpp>
 
 namespace heapsum::programs {
 

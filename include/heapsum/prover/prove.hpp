@@ -5,7 +5,7 @@
 //
 // Promise: unless the prover gives up, each run of the program returns, never ends, is excluded by an assumption, or reaches
 // one of the open obligations. An open obligation need not be reachable.
-// Read next: src/prover/README.md.
+// Read next: src/commands/prover/README.md.
 #pragma once
 
 #include <cstdint>
@@ -93,7 +93,7 @@ Proof prove(const syntax::Program& program, const lower::JavaNames* java, const 
 struct Rules {
   std::uint32_t rounds = 0;  // the most iterations that an inductive step assumes
   bool has_stack = false;    // a recursion needs a measure that fits Program::stack
-  /// The caller promises that the code of these methods means what src/jml/Jml.java says.
+  /// The caller promises that the code of these methods means what src/java/jml/Jml.java says.
   programs::ContractPrimitives primitives{};
 };
 

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <memory>
 
-#include <heapsum/programs/target_list.hpp>
+#include <heapsum/projects/target_list.hpp>
 #include <heapsum/prover/prove.hpp>
 
 namespace heapsum::prover {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Findings to bytes. A writer gets what is known first, each path as it is found, and what is known
-// last; it keeps no path. A new format is a new file beside src/report/text/text.cpp.
+// last; it keeps no path. A new format is a new file beside src/core/report/text/text.cpp.
 //
 // Several threads may render paths at a time. Which number a path has is known only when all are
 // there, so the bytes of a rendered path have gaps for it; path_spool.hpp keeps them until then.

@@ -24,7 +24,7 @@
 // carries a model of the path and the goal; the same questions in the same order give the same
 // answers and models (deadlines aside), however busy the machine is. No layer remembers an `unknown`.
 // Trust: the path's model is a model of the path. A path without one is sent down whole.
-// Read next: src/solver/chain.cpp, where the chain is wired.
+// Read next: src/core/solver/chain.cpp, where the chain is wired.
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The solver for deferred sets. It is a chain for formulas, and also a guard::TraceOracle (src/solver/aliases).
+// The solver for deferred sets. It is a chain for formulas, and also a guard::TraceOracle (src/core/solver/aliases).
 #pragma once
 
 #include <memory>

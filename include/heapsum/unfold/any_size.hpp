@@ -4,7 +4,7 @@
 //
 // Promise: with a proof, the method ends on every valid input, fails only at the listed throws, and keeps the invariant if the
 // program asserts it. Nothing is said of invalid inputs, or of whether a valid one exists.
-// Read next: src/unfold/summaries/README.md.
+// Read next: src/core/unfold/summaries/README.md.
 #pragma once
 
 #include <map>

@@ -6,7 +6,7 @@
 //
 // Promise: no side of a decision is refused if a valid input within the levels takes it. A side that is admitted may still have
 // no such input, so each path needs `confirm` at its end. All answers but `unknown` depend on the trace alone.
-// Read next: src/unfold/README.md.
+// Read next: src/core/unfold/README.md.
 #pragma once
 
 #include <functional>

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include <heapsum/report/check.hpp>
+#include <heapsum/findings/check.hpp>
 #include <heapsum/report/gap.hpp>
 
 namespace heapsum::verdict {

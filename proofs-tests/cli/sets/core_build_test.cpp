@@ -29,9 +29,9 @@ TEST(CoreBuild, PrintsWhatTheFullOneDoes) {
 // A machine that runs these tests has the headers, so linking the core does not show this.
 TEST(CoreBuild, IncludesNoHeaderOfLibzipOrLibseccomp) {
   EXPECT_EQ(shell("grep -rlE '#include <(seccomp|zip|zipconf)[.]h>' include semantics src | "
-                  "grep -vE '^src/(cage|classfile|jvm)/'")
+                  "grep -vE '^src/java/(cage|classfile|jvm)/'")
                 .out,
-            "src/options/java_libraries.cpp\n");
+            "src/commands/tool/java_libraries.cpp\n");
   EXPECT_FALSE(says(core("--version"), "libzip"));
 }
 

@@ -2,6 +2,7 @@
 // Java stays on deferred sets unless a feature needs listed ones, and merging gets only the work that single paths have used.
 #include <gtest/gtest.h>
 
+#include <heapsum/projects/java_options.hpp>
 #include <heapsum/task/linking.hpp>
 
 #include "../surroundings/cases.hpp"

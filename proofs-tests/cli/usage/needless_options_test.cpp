@@ -119,9 +119,9 @@ TEST(NeedlessOptions, AnEmptyValueIsRefused) {
 }
 
 TEST(NeedlessOptions, NumbersInOtherNotationsAreRefused) {
-  for (const Words& option :
-       {Words{"--k", "0x2"}, Words{"--k", "+2"}, Words{"--k", " 2"}, Words{"--unwind", "4294967295"},
-        Words{"--timeout", "0x100"}, Words{"--timeout", "inf"}, Words{"--timeout", "1e12"}})
+  for (const Words& option : {Words{"--k", "0x2"}, Words{"--k", "+2"}, Words{"--k", " 2"},
+                              Words{"--unwind", "4294967295"}, Words{"--timeout", "0x100"},
+                              Words{"--timeout", "inf"}, Words{"--timeout", "1e12"}})
     expect_refused({"run", kContains, "-q"}, option, option[0] + ": '" + option[1] + "' is not ");
 }
 

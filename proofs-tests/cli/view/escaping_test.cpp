@@ -9,10 +9,10 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <heapsum/findings/effects.hpp>
+#include <heapsum/findings/enumeration.hpp>
+#include <heapsum/findings/probability.hpp>
 #include <heapsum/report/comparison.hpp>
-#include <heapsum/report/effects.hpp>
-#include <heapsum/report/enumeration.hpp>
-#include <heapsum/report/probability.hpp>
 #include <heapsum/report/writers.hpp>
 
 #include "tool_run.hpp"

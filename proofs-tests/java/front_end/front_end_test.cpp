@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <heapsum/projects/java_options.hpp>
 #include <heapsum/task/linking.hpp>
 
 #include "../../cli/reading/folder.hpp"

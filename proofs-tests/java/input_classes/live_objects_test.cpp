@@ -16,7 +16,7 @@
 
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/lower/demand.hpp>
-#include <heapsum/programs/target.hpp>
+#include <heapsum/projects/targets.hpp>
 
 #include "java/java_tests.hpp"
 #include "storing_classes.hpp"

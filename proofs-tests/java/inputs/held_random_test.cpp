@@ -10,7 +10,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-#include <heapsum/programs/target.hpp>
+#include <heapsum/projects/targets.hpp>
 
 #include "java/java_tests.hpp"
 #include "tool_run.hpp"

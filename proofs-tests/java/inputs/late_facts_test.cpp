@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include <heapsum/programs/project.hpp>
+#include <heapsum/projects/project.hpp>
 #include <heapsum/task/settings.hpp>
 
 #include "exploring.hpp"

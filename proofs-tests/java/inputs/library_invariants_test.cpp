@@ -8,6 +8,7 @@
 
 #include <heapsum/apps/testgen/test.hpp>
 #include <heapsum/programs/target.hpp>
+#include <heapsum/projects/java_options.hpp>
 #include <heapsum/semantics/unknown.hpp>
 
 #include "java/java_tools.hpp"

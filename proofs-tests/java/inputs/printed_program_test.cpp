@@ -9,6 +9,7 @@
 #include <gtest/gtest.h>
 
 #include <heapsum/programs/text.hpp>
+#include <heapsum/projects/targets.hpp>
 #include <heapsum/syntax/print.hpp>
 #include <heapsum/task/settings.hpp>
 

@@ -18,7 +18,7 @@ TEST(EverydayCalls, TheModelsOfMathAllowEachResultOfAJvm) {
       std::filesystem::path(folder.write("empty", std::string())).parent_path();
   const ToolRun run =
       shell("javac -d " + classes +
-            " --patch-module java.base=src/models/required:proofs-tests/java/library "
+            " --patch-module java.base=src/java/models/required:proofs-tests/java/library "
             "proofs-tests/java/library/java/lang/MathJudge.java && java --patch-module java.base=" +
             classes + " -m java.base/java.lang.MathJudge");
   EXPECT_EQ(run.exit_code, 0) << run.err;

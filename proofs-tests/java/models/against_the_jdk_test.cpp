@@ -13,7 +13,7 @@ namespace {
 
 const std::string kSequences = "proofs-tests/java/models/sequences";
 const std::string kAbstractTests = "proofs-tests/java/models/abstract";
-const std::string kAbstractModels = "src/models/abstract/heapsum/models";
+const std::string kAbstractModels = "src/java/models/abstract/heapsum/models";
 
 /// The subjects and the abstract models list the methods of this version.
 #define HS_NEEDS_JDK_17() \
@@ -79,7 +79,7 @@ TEST(ModelTables, FitTheJdkAndEachClassWithSubclassesHasSequences) {
   const ToolRun run =
       compiled_and_run(kSequences + "/*.java", folder,
                        "--patch-module java.base=" + models + " MethodTables " + kSequences +
-                           "/subjects.txt src/lower/models/texts " + models);
+                           "/subjects.txt src/java/lower/models/texts " + models);
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;
 }
 

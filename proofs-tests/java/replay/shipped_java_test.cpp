@@ -20,10 +20,10 @@ TEST(ShippedJava, JavacLintFindsNothing) {
       has_asm ? " --add-exports java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED" : "";
   // The build compiles the models, as part of java.base.
   const ScratchFolder classes;
-  const ToolRun javac =
-      shell(jdk_tool("javac") + " -Xlint:all -Werror" + exports + " -d " + classes.path() +
-            " $(find src -name '*.java' -not -path 'src/models/*' -not -path 'src/jvm/helper/" +
-            other + "/*')");
+  const ToolRun javac = shell(
+      jdk_tool("javac") + " -Xlint:all -Werror" + exports + " -d " + classes.path() +
+      " $(find src -name '*.java' -not -path 'src/java/models/*' -not -path 'src/java/jvm/helper/" +
+      other + "/*')");
   EXPECT_EQ(javac.exit_code, 0);
   EXPECT_EQ(javac.out + javac.err, "");
   for (const char* name : {"Replay.class", "heapsum/Any.class", "heapsum/Jml.class"})

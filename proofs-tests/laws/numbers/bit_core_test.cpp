@@ -11,7 +11,7 @@
 
 #include <heapsum/guard/model.hpp>
 
-#include "../../../src/solver/support.hpp"
+#include "../../../src/core/solver/support.hpp"
 
 namespace heapsum::bit_core_test {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Laws of congruence: a core that it finds has no model, as Z3 says, and none of its formulas can be left out.
-#include "../../../src/solver/parts/congruence.hpp"
+#include "../../../src/core/solver/parts/congruence.hpp"
 
 #include <random>
 #include <set>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Laws of extents [src/guard/extent.cpp]: what a term of integers can be is never said too narrowly. Z3 shows it of each
+// Laws of extents [src/core/guard/extent.cpp]: what a term of integers can be is never said too narrowly. Z3 shows it of each
 // operation on a pool of operands, evaluation of deep random terms at corners; and where it should be narrow, it is.
 #include <cstdint>
 #include <limits>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Laws of linear integer arithmetic: what it refutes has no model as bit vectors. The judges are evaluation and Z3.
-#include "../../../src/solver/z3/integer_core.hpp"
+#include "../../../src/core/solver/z3/integer_core.hpp"
 
 #include <algorithm>
 #include <array>
@@ -13,7 +13,7 @@
 #include <heapsum/guard/model.hpp>
 #include <heapsum/solver/chain.hpp>
 
-#include "../../../src/solver/support.hpp"
+#include "../../../src/core/solver/support.hpp"
 #include "samples.hpp"
 
 namespace heapsum::integer_core_test {

@@ -2,8 +2,8 @@
 // The counted work follows Z3's steps once queries are long, also where Z3 finds no answer.
 #include <gtest/gtest.h>
 
-#include "../../../src/solver/support.hpp"
-#include "../../../src/solver/z3/integer_core.hpp"
+#include "../../../src/core/solver/support.hpp"
+#include "../../../src/core/solver/z3/integer_core.hpp"
 
 namespace heapsum::long_queries_test {
 namespace {

@@ -3,7 +3,7 @@
 // A test that does not see both fails.
 #pragma once
 
-#include "../../../src/guard/number_rules.hpp"
+#include "../../../src/core/guard/number_rules.hpp"
 
 #include <stdexcept>
 #include <string>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The simplifier's rules on numbers [src/guard/number_rules.hpp]: wherever one fires on a pool of operands,
+// The simplifier's rules on numbers [src/core/guard/number_rules.hpp]: wherever one fires on a pool of operands,
 // Z3 shows that before and after agree under all values. Each fires at every kind and width that its row
 // names, and stays quiet somewhere there; number_rule_cases_test.cpp has what each makes of what.
-#include "../../../src/guard/number_rules.hpp"
+#include "../../../src/core/guard/number_rules.hpp"
 
 #include <limits>
 #include <vector>

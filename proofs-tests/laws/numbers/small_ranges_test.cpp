@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Laws of trying each value in small ranges: a model satisfies all formulas, and Z3 finds no model of a core.
-#include "../../../src/solver/ranges/small_ranges.hpp"
+#include "../../../src/core/solver/ranges/small_ranges.hpp"
 
 #include <algorithm>
 #include <map>
@@ -11,7 +11,7 @@
 
 #include <heapsum/solver/chain.hpp>
 
-#include "../../../src/solver/support.hpp"
+#include "../../../src/core/solver/support.hpp"
 #include "generate/formula_gen.hpp"
 #include "samples.hpp"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Laws of boxes and of sets of few values: what is said of a box is true of each of its points; formulas that are said to
 // contradict each other do, each of them is needed, and of others there are values.
-#include "../../../src/solver/parts/small_sets.hpp"
+#include "../../../src/core/solver/parts/small_sets.hpp"
 
 #include <algorithm>
 #include <vector>
@@ -9,7 +9,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
-#include "../../../src/solver/support.hpp"
+#include "../../../src/core/solver/support.hpp"
 #include "generate/formula_gen.hpp"
 
 namespace heapsum::small_sets_test {

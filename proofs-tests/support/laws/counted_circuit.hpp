@@ -2,7 +2,7 @@
 // A SAT solver and, beside it, all models of what it was told, one by one: the judge of its answers
 // for up to 14 variables. Variables are numbered from 1 here, wherever they begin in the solver.
 //
-// What is added keeps to the solver's condition (src/solver/sat/cdcl.hpp): clauses of old variables
+// What is added keeps to the solver's condition (src/core/solver/sat/cdcl.hpp): clauses of old variables
 // before anything is solved; afterwards only definitions of new ones.
 #pragma once
 
@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "../../../src/solver/sat/cdcl.hpp"
+#include "../../../src/core/solver/sat/cdcl.hpp"
 
 namespace heapsum::testing {
 

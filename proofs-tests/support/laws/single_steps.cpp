@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The walk is depth first. A step is taken on both sides, its states between are collected by the
 // machines' hooks, and the successors of each side are matched by the representation relation
-// alone: unlike src/bisim/walk.cpp, this does not look at decisions.
+// alone: unlike src/core/bisim/walk.cpp, this does not look at decisions.
 #include "single_steps.hpp"
 
 #include <algorithm>

@@ -9,7 +9,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include <heapsum/report/probability.hpp>
+#include <heapsum/findings/probability.hpp>
 
 namespace heapsum::testing {
 

@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-#include <heapsum/report/check.hpp>
+#include <heapsum/findings/check.hpp>
 #include <heapsum/report/page.hpp>
 
 namespace heapsum::testing::check_writers_test {

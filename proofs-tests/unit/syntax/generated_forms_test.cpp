@@ -55,7 +55,7 @@ TEST(GeneratedForms, HaveEachKeywordOperatorAndAttribute) {
   add_words(shell(R"sh(
       sed -n '/^P  ::=/,/^x  ::=/p' docs/reference/javalite.md | grep -oP '([([]|\(e )\K[a-z-]{3,}(?<!value)\b|^T  ::= \K[a-z| ]+'
       grep -ohP '^(BINARY|UNARY|COMPARISON)\(\w+, +"\K[^"]+' include/heapsum/syntax/operators.def
-      grep -oP '"\K:[a-z-]+' src/syntax/read/attribute_words.hpp)sh")
+      grep -oP '"\K:[a-z-]+' src/core/syntax/read/attribute_words.hpp)sh")
                 .out,
             wanted);
   for (const char* word : {"signals", "implements", "instanceof", "short", ">>>", ":shown-as"})

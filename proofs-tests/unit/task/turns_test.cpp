@@ -6,9 +6,9 @@
 
 #include <gtest/gtest.h>
 
+#include <heapsum/attempts/lowering_account.hpp>
 #include <heapsum/task/bookmark.hpp>
 #include <heapsum/task/desk.hpp>
-#include <heapsum/task/lowering_account.hpp>
 #include <heapsum/task/scheduler.hpp>
 
 #include "tool_run.hpp"

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include <heapsum/drivers/drivers.hpp>
+#include <heapsum/findings/check.hpp>
 #include <heapsum/jvm/replay.hpp>
-#include <heapsum/report/check.hpp>
 #include <heapsum/task/task.hpp>
 
 namespace heapsum::check {

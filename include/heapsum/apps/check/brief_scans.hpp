@@ -5,11 +5,11 @@
 #include <set>
 #include <vector>
 
+#include <heapsum/findings/check.hpp>
 #include <heapsum/jvm/fuzzer.hpp>
 #include <heapsum/jvm/replay.hpp>
-#include <heapsum/programs/project.hpp>
-#include <heapsum/programs/target_list.hpp>
-#include <heapsum/report/check.hpp>
+#include <heapsum/projects/project.hpp>
+#include <heapsum/projects/target_list.hpp>
 
 namespace heapsum::check {
 

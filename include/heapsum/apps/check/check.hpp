@@ -6,7 +6,7 @@
 //   const auto found = check::judged(targets.value(), {});
 //
 // A defect counts once the concrete machine has met it, and for Java a virtual machine too. Everything that was left
-// out is a reason in the findings. Read next: src/apps/check/method.cpp.
+// out is a reason in the findings. Read next: src/commands/apps/check/method.cpp.
 #pragma once
 
 #include <cstddef>
@@ -18,9 +18,9 @@
 #include <vector>
 
 #include <heapsum/base/result.hpp>
+#include <heapsum/findings/check.hpp>
 #include <heapsum/jvm/replay.hpp>
-#include <heapsum/programs/target_list.hpp>
-#include <heapsum/report/check.hpp>
+#include <heapsum/projects/target_list.hpp>
 #include <heapsum/task/methods.hpp>
 #include <heapsum/task/settings.hpp>
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include <heapsum/programs/project.hpp>
+#include <heapsum/projects/project.hpp>
 
 namespace heapsum::check {
 

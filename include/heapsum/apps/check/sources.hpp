@@ -6,8 +6,8 @@
 #include <set>
 #include <string>
 
-#include <heapsum/programs/project.hpp>
-#include <heapsum/report/check.hpp>
+#include <heapsum/findings/check.hpp>
+#include <heapsum/projects/project.hpp>
 
 namespace heapsum::check {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Runs the search of states (src/closure) for `check` and `scan`, with their labels and their replays.
+// Runs the search of states (src/commands/closure) for `check` and `scan`, with their labels and their replays.
 #pragma once
 
 #include <heapsum/apps/check/attempt.hpp>

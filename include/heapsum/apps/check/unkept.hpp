@@ -3,7 +3,7 @@
 // an assumption has no defect. All methods are then checked again without it.
 #pragma once
 
-#include <heapsum/report/check.hpp>
+#include <heapsum/findings/check.hpp>
 #include <heapsum/syntax/implied.hpp>
 
 namespace heapsum::check {

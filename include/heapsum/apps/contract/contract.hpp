@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include <heapsum/programs/target.hpp>
+#include <heapsum/projects/targets.hpp>
 #include <heapsum/task/exploration.hpp>
 #include <heapsum/task/task.hpp>
 

@@ -9,8 +9,8 @@
 #include <functional>
 #include <optional>
 
+#include <heapsum/findings/effects.hpp>
 #include <heapsum/programs/target.hpp>
-#include <heapsum/report/effects.hpp>
 #include <heapsum/task/settings.hpp>
 
 namespace heapsum::effects {

@@ -14,8 +14,8 @@
 
 #include <heapsum/base/result.hpp>
 #include <heapsum/explore/candidates.hpp>
-#include <heapsum/programs/target.hpp>
-#include <heapsum/report/enumeration.hpp>
+#include <heapsum/findings/enumeration.hpp>
+#include <heapsum/projects/targets.hpp>
 #include <heapsum/task/settings.hpp>
 
 namespace heapsum::enumerate {

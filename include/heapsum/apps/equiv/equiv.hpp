@@ -5,7 +5,7 @@
 //
 // A method is equivalent only if every path of both versions was explored and every pair of ends was proved alike. Anything
 // else is a reason in the findings. A difference counts once both versions have been run on it. Read next:
-// src/apps/equiv/README.md.
+// src/commands/apps/equiv/README.md.
 #pragma once
 
 #include <cstddef>
@@ -17,10 +17,11 @@
 #include <vector>
 
 #include <heapsum/base/result.hpp>
+#include <heapsum/findings/equivalence.hpp>
 #include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/replay.hpp>
 #include <heapsum/programs/target.hpp>
-#include <heapsum/report/equivalence.hpp>
+#include <heapsum/projects/java_subject.hpp>
 #include <heapsum/task/methods.hpp>
 #include <heapsum/task/settings.hpp>
 

@@ -18,9 +18,9 @@
 #include <heapsum/base/result.hpp>
 #include <heapsum/counting/counter.hpp>
 #include <heapsum/explore/engine.hpp>
-#include <heapsum/programs/omitted_fields.hpp>
+#include <heapsum/findings/probability.hpp>
 #include <heapsum/programs/target.hpp>
-#include <heapsum/report/probability.hpp>
+#include <heapsum/projects/omitted_fields.hpp>
 #include <heapsum/task/settings.hpp>
 
 namespace heapsum::prob {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include <heapsum/apps/prob/prob.hpp>
-#include <heapsum/report/drawn.hpp>
+#include <heapsum/findings/drawn.hpp>
 #include <heapsum/semantics/input_heap.hpp>
 
 namespace heapsum::prob {

@@ -5,7 +5,7 @@
 //   const report::ScanFindings found = scan::scanned(*project.value(), {}, task::Clock::now());
 //
 // It proves nothing. With a limit on work and none on time, the result is the same on every machine and for every number of
-// threads. Read next: src/apps/scan/scan.cpp.
+// threads. Read next: src/commands/apps/scan/scan.cpp.
 #pragma once
 
 #include <cstdint>
@@ -17,10 +17,10 @@
 
 #include <heapsum/apps/check/brief_scans.hpp>
 #include <heapsum/apps/check/check.hpp>
+#include <heapsum/findings/scan.hpp>
 #include <heapsum/jvm/replay.hpp>
-#include <heapsum/programs/project.hpp>
-#include <heapsum/programs/target_list.hpp>
-#include <heapsum/report/scan.hpp>
+#include <heapsum/projects/project.hpp>
+#include <heapsum/projects/target_list.hpp>
 #include <heapsum/task/methods.hpp>
 
 namespace heapsum::cluster {

@@ -4,8 +4,8 @@
 
 #include <vector>
 
-#include <heapsum/programs/target.hpp>
 #include <heapsum/findings/on_page.hpp>
+#include <heapsum/projects/targets.hpp>
 
 namespace heapsum::testgen {
 

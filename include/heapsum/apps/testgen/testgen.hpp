@@ -6,7 +6,7 @@
 //   const auto written = testgen::written(targets, made, settings);   // files
 //   testgen::Summary().write(targets, made, written.value(), settings, std::cout, nullptr);
 //
-// Read next: src/apps/testgen/method.cpp (choice), java/junit.cpp and javalite.cpp (writing).
+// Read next: src/commands/apps/testgen/method.cpp (choice), java/junit.cpp and javalite.cpp (writing).
 #pragma once
 
 #include <functional>
@@ -23,7 +23,7 @@
 #include <heapsum/base/result.hpp>
 #include <heapsum/java/junit.hpp>
 #include <heapsum/jvm/replay.hpp>
-#include <heapsum/programs/target_list.hpp>
+#include <heapsum/projects/target_list.hpp>
 #include <heapsum/task/methods.hpp>
 #include <heapsum/task/settings.hpp>
 #include <heapsum/task/task.hpp>

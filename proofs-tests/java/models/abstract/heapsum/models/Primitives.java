@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The primitives for a JVM, in the place of those of src/models/abstract. Each returns only what its description there
+ * The primitives for a JVM, in the place of those of src/java/models/abstract. Each returns only what its description there
  * allows. Among those results it prefers what the JDK's run of the same step suggests.
  */
 final class Primitives {

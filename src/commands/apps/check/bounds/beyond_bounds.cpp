@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "beyond_bounds.hpp"
+
+#include <algorithm>
+
+#include <heapsum/attempts/ladder.hpp>
+#include <heapsum/naming/named_places.hpp>
+#include <heapsum/projects/targets.hpp>
+#include <heapsum/prover/prove.hpp>
+#include <heapsum/task/clauses.hpp>
+
+#include "recursion.hpp"
+
+namespace heapsum::check {
+
+namespace {
+
+using Shows = report::Induction::Shows;
+
+BeyondBounds nothing(std::string why_not) {
+  BeyondBounds result;
+  result.report.why_not = std::move(why_not);
+  return result;
+}
+
+/// A proof decides what no search can, so a small limit on work lowers only the extra work for written invariants.
+ProofWork work_of_induction(const task::Task& task, Effort effort) {
+  constexpr std::uint64_t kSteps = 150'000, kSolverWork = 500'000, kTimesWork = 32;
+  prover::Limits limits{kSteps, kSolverWork, task.settings.budget.until(task.deadline)};
+  // Whoever writes loop invariants asks for a proof, and each clause adds queries to it.
+  constexpr std::uint64_t kTimesForWrittenInvariants = 20;
+  if (task.target.contracts.primitives.loop_head) {
+    limits.steps *= kTimesForWrittenInvariants;
+    limits.solver_work *= kTimesForWrittenInvariants;
+  }
+  if (effort == Effort::brief) {
+    limits.steps /= kPartForBriefInduction;
+    limits.solver_work /= kPartForBriefInduction;
+  }
+  limits.budget.account = nullptr;
+  const auto work = task.settings.budget.work();
+  if (!work || *work >= limits.solver_work) return {limits};
+  return {limits, std::max(kSolverWork, kTimesWork * *work)};
+}
+
+}  // namespace
+
+void leave_time_for_induction(const syntax::Program& program, explore::Budget& budget) {
+  constexpr int kPart = 5;
+  const auto is_loop = [](const syntax::Expr& e) {
+    const auto* way = std::get_if<syntax::Goto>(&e.node);
+    return std::holds_alternative<syntax::While>(e.node) || (way != nullptr && way->back);
+  };
+  if (!budget.deadline || !(std::ranges::any_of(program.exprs, is_loop) || recurses(program)))
+    return;
+  const task::Clock::duration left = *budget.deadline - task::Clock::now();
+  if (left.count() > 0) *budget.deadline -= left / kPart;
+}
+
+BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds, Effort effort) {
+  const syntax::Program& program = task.program();
+  const prover::Rules rules{rounds, static_cast<bool>(java_of(task.target)),
+                            task.target.contracts.primitives};
+  const ProofWork work = work_of_induction(task, effort);
+  const prover::Proof proof = prover::prove_properties(program, rules, work.limits());
+  BeyondBounds result = nothing(proof.why_not.value_or(""));
+  result.limit = work.reached_by(proof);
+  if (proof.why_not) return result;
+  result.report.shows = Shows::part;
+  for (const prover::Obligation& o : proof.open) {
+    if (!is_allowed(program, o.where)) result.open.insert({o.kind, o.where});
+    result.may_overflow |= o.what == prover::kMayOverflow;
+  }
+  for (const auto& [head, loop] : proof.by.loops)
+    result.report.loops.push_back({task::as_written(task.target, report::describe(program, head)),
+                                   loop.rounds, loop.invariants});
+  for (const auto& [method, r] : proof.by.recursions)
+    result.report.recursions.push_back({r.method, r.invariants, r.measure});
+  return result;
+}
+
+}  // namespace heapsum::check

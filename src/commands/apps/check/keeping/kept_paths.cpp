@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "kept_paths.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include <heapsum/findings/check.hpp>
+#include <heapsum/lower/bookkeeping.hpp>
+#include <heapsum/semantics/invariants.hpp>
+#include <heapsum/syntax/assumptions.hpp>
+#include <heapsum/syntax/keeping.hpp>
+#include <heapsum/syntax/reach.hpp>
+
+#include "refusals.hpp"
+
+namespace heapsum::check {
+
+using report::Gap;
+using semantics::Bound;
+using semantics::Config;
+using semantics::OutcomeKind;
+
+namespace {
+
+constexpr std::size_t kFewPaths = 3, kMostThrows = 64;
+
+/// A depth-first search has its smallest inputs at one of its ends.
+void keep_first_and_last(KeptPaths::Paths& kept, const Config& path) {
+  if (kept.size() == 2 * kFewPaths) kept.erase(kept.begin() + kFewPaths);
+  kept.push_back(path);
+}
+
+}  // namespace
+
+void KeptPaths::see(const Config& ended) {
+  const semantics::Outcome& outcome = ended.outcome();
+  if (outcome.bound == Bound::assumed_iterations) keep_first_and_last(cut_in_fallback_, ended);
+  if (!syntax::keeps_invariants(program_)) return;
+  if ((outcome.kind == OutcomeKind::exception || outcome.kind == OutcomeKind::null_dereference) &&
+      throws_[outcome.where].size() <= kMostThrows)
+    throws_[outcome.where].push_back(ended);
+  if (outcome.kind != OutcomeKind::cut) return;
+  const auto run = semantics::invariant_run(program_, ended.kont);
+  // The search for valid inputs does not ask whether a cut path has one.
+  has_entered_method_ |= (!run || run->is_asserted) && outcome.bound != Bound::inputs &&
+                         !task_.searched_for && !ended.is_unsure();
+  if (run && run->is_asserted && outcome.bound == Bound::asserted_work)
+    keep_first_and_last(endless_[run->check], ended);
+  if (outcome.bound == Bound::calls || outcome.bound == Bound::iterations)
+    keep_first_and_last(cut_, ended);
+}
+
+std::optional<std::vector<semantics::InputHeap>> KeptPaths::inputs_of_throw(
+    task::Desk& desk, syntax::ExprId at) const {
+  const auto paths = throws_.find(at);
+  if (paths == throws_.end() || paths->second.size() > kMostThrows) return std::nullopt;
+  std::vector<semantics::InputHeap> all;
+  for (const Config& path : paths->second) {
+    std::optional<semantics::InputHeap> input = desk.input_of(path);
+    if (!input) return std::nullopt;
+    all.push_back(*std::move(input));
+  }
+  return all;
+}
+
+void KeptPaths::amend(task::Desk& desk, const explore::Result& result,
+                      std::vector<Gap>& gaps) const {
+  const auto is_valid = [&](const Config& path) {
+    const auto input = desk.any_input_of(path);
+    return !input || is_valid_input(program_, *input);
+  };
+  if (task_.bounds.k != semantics::kUnbounded && std::ranges::any_of(cut_in_fallback_, is_valid))
+    gaps.push_back({Gap::Kind::limit,
+                    fmt::format("that left out valid inputs within --k {}", task_.bounds.k)});
+  if (!syntax::keeps_invariants(program_)) return;
+  std::ranges::stable_partition(gaps, [](const Gap& gap) { return gap.kind != Gap::Kind::heaps; });
+  // Any proof holds of an invariant that no input satisfies.
+  const auto is_vacuous = [](const Gap& gap) { return gap.kind == Gap::Kind::unexplored; };
+  if (syntax::has_assumptions(program_) && result.complete() <= result.unsure &&
+      !has_entered_method_ && std::ranges::none_of(gaps, is_vacuous))
+    gaps.push_back({Gap::Kind::missing_input, "no input was found that satisfies the invariant"});
+}
+
+std::string KeptPaths::uncovered(task::Desk& desk) const {
+  std::optional<semantics::InputHeap> least;
+  bool is_in_invariant = false;
+  for (const Config& path : cut_) {
+    const auto input = task_.budget().is_expired() ? std::nullopt : desk.input_of(path);
+    if (!input || (least && least->objects.size() <= input->objects.size()) ||
+        !is_valid_input(program_, *input))
+      continue;
+    least = input;
+    is_in_invariant = semantics::invariant_run(program_, path.kont).has_value();
+  }
+  if (!least) return {};
+  const auto source = task_.target.front_end();
+  const std::size_t nodes = nodes_in(program_, *least);
+  const std::string values = report::in_one_line(source->described(*least));
+  return fmt::format(
+      "not covered: a valid input {}, on which {} needs more than {} iterations or nested calls",
+      nodes > 0 || values.empty() ? fmt::format("of {} node{}", nodes, nodes == 1 ? "" : "s")
+                                  : "with " + values,
+      is_in_invariant ? "the invariant" : source->entry(), task_.bounds.unwind);
+}
+
+std::optional<Gap> unasserted_write(const programs::Target& target) {
+  const syntax::Program& program = target.program;
+  if (program.keeping.invariants.empty()) return std::nullopt;
+  const std::vector<syntax::MethodId> invariants = syntax::invariant_methods(program);
+  const syntax::MethodId entry = program.entry;
+  std::vector<syntax::ExprId> code = syntax::subexpressions(program, program[entry].body);
+  // A constructor writes a new object, which is part of no structure yet.
+  for (const syntax::MethodId m : syntax::reached_methods(program, program[entry].body))
+    for (const syntax::ExprId e : syntax::subexpressions(program, program[m].body))
+      if (const auto* write = std::get_if<syntax::WriteField>(&program[e].node);
+          write == nullptr || write->variable != "this" ||
+          program[m].role != syntax::Method::Role::constructor)
+        code.push_back(e);
+  const std::set<std::string> written = lower::declared_field_use(program, code).writes;
+  const auto source = target.front_end();
+  for (const syntax::MethodId invariant : invariants) {
+    const auto asserts_it = [&](syntax::ExprId at) {
+      return program[syntax::invariant_call(program, at).target].selector ==
+             program[invariant].selector;
+    };
+    if (std::ranges::any_of(program.keeping.assertions, asserts_it)) continue;
+    for (const std::string& field :
+         lower::declared_field_use(program, syntax::reached_code(program, program[invariant].body))
+             .reads)
+      if (written.contains(field))
+        return Gap{
+            Gap::Kind::missing_input,
+            fmt::format(
+                "it writes {}, which {} reads, and has no object of which that could be asserted",
+                field == "[]" ? "an array" : "the field " + field, source->method_name(invariant))};
+  }
+  return std::nullopt;
+}
+
+}  // namespace heapsum::check

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "laws.hpp"
+
+#include <algorithm>
+
+#include <heapsum/base/split.hpp>
+
+namespace heapsum::scan {
+
+namespace {
+
+constexpr int kFurtherShrinks = 3;
+
+/// The container law says what disagrees, and then what it assumed, a line each. A message arrives with Java's escapes.
+std::vector<std::string> lines_of(std::string_view message) { return ended_by(message, "\\n"); }
+
+class LawSearch {
+ public:
+  LawSearch(const ConcreteContext& context, const Search& search, const check::Attempt& attempt)
+      : with_(context), search_(search), attempt_(attempt) {}
+
+  Found run() && {
+    for (const Goal& goal : search_.goals) {
+      const auto driver = with_.drivers.make(goal.wish);
+      Reached reached{goal};
+      if (!driver)
+        reached.attempted.obstacle = driver.error();
+      else if (search_.input != Input::concrete)
+        solve(driver.value(), reached);
+      else if (!draw(driver.value(), reached))
+        break;
+      found_.goals.push_back(std::move(reached));
+    }
+    return std::move(found_);
+  }
+
+ private:
+  /// Returns false if no further search can run.
+  bool draw(const drivers::Driver& driver, Reached& into) {
+    const Goal goal = into.goal;
+    const jvm::Fuzzed fuzzed = with_.fuzzer.search(
+        driver.classes, {{}, goal.wish.seed, search_.work, goal.numbers == Numbers::small},
+        attempt_.how.budget.until(attempt_.deadline));
+    if (is_last(fuzzed, found_)) return false;
+    into = reached_by(goal, fuzzed, search_.work);
+    into.goal.strings.clear();
+    if (fuzzed.end == jvm::Fuzzed::End::done && !fuzzed.is_called)
+      into.attempted.obstacle = "no calls met its premise";
+    for (const jvm::FailedRun& run : fuzzed.failures)
+      if (!goal.broken.contains(run.subject)) confirm(goal.wish, run.draws, into);
+    // All identity hash codes of the fuzzer are equal, so only a replay shows a hash that depends on them.
+    if (into.failures.empty() && fuzzed.is_called && goal.wish.law == drivers::Law::hash &&
+        goal.wish.seed <= 3) {
+      replay(goal.wish,
+             {.draws = fuzzed.witness,
+              .message = "they are equal, but hashCode() depends on the identity of an object"},
+             into);
+      for (Failed& failed : into.failures) failed.draws.clear();
+    }
+    return true;
+  }
+
+  void solve(const drivers::Driver& driver, Reached& into) {
+    const auto is_of_law = [](const report::Defect& d) {
+      return d.cause && classfile::java_name(d.cause->thrown) == drivers::kBrokenLaw;
+    };
+    check::Attempt alone = attempt_;
+    alone.java = nullptr;
+    alone.is_wanted = is_of_law;
+    alone.how.budget.bookmark = &into.goal.bookmark;
+    into.attempted = check::attempt_driver(with_.drivers, driver, alone);
+    into.attempted.unconfirmed.clear();
+    for (const report::Defect& d : std::exchange(into.attempted.defects, {}))
+      if (is_of_law(d) && into.failures.empty())
+        confirm(into.goal.wish, driver.draws_in(d.scenario), into);
+  }
+
+  void confirm(drivers::DriverWish wish, const jvm::Draws& draws, Reached& into) {
+    wish.values = drivers::Values::drawn;
+    const auto driver = with_.drivers.make(wish);
+    const auto shrunk = [&](const jvm::Draws& from) {
+      return with_.fuzzer.shrink(driver.value().classes, from, {}, attempt_.patience);
+    };
+    auto least = driver ? shrunk(draws) : std::nullopt;
+    // The runs of a container are so long that one request may leave needless calls.
+    for (int n = 0; least && wish.law == drivers::Law::container && n < kFurtherShrinks; ++n) {
+      auto next = shrunk(least->draws);
+      if (!next || next->draws.size() >= least->draws.size()) break;
+      least = std::move(next);
+    }
+    if (least && least->exception == drivers::kBrokenLaw &&
+        !into.goal.broken.contains(least->subject))
+      replay(wish, *least, into);
+  }
+
+  void replay(drivers::DriverWish wish, const jvm::FailedRun& run, Reached& into) {
+    wish.values = drivers::Values::given;
+    wish.given = run.draws;
+    const auto driver = with_.drivers.make(wish);
+    if (!driver) return;
+    const jvm::Ending end =
+        replayed_alone(with_.drivers, driver.value(), std::chrono::seconds(10), attempt_);
+    if (end.kind == jvm::Ending::Kind::absent) {
+      found_.trouble = "a law could not be replayed, because " + end.why;
+      found_.has_jvm_failed = true;
+    }
+    if (end.exception != drivers::kBrokenLaw || !end.refused.empty()) return;
+    report::Defect d;
+    d.label = report::Label::broken_law;
+    d.values = {run.message};
+    if (wish.law == drivers::Law::container) d.values = lines_of(run.message);
+    d.is_on_jvm = true;
+    d.replayed_on = "a Java virtual machine";
+    d.scenario.statements = driver.value().java(run.draws, drivers::Notation::statements);
+    into.failures.push_back(
+        {std::move(d), driver.value().traits(run.draws), run.draws, false, run.subject});
+  }
+
+  const ConcreteContext& with_;
+  const Search& search_;
+  const check::Attempt& attempt_;
+  Found found_{};
+};
+
+}  // namespace
+
+Found search_laws(const ConcreteContext& context, const Search& search,
+                  const check::Attempt& attempt) {
+  return LawSearch(context, search, attempt).run();
+}
+
+void locate(report::Defect& defect, const drivers::LawCase& law, const std::string& subject) {
+  defect.kind = report::OutcomeKind::assertion_failure;
+  defect.exception.clear();
+  defect.where = {law.line, 0, law.sentence(subject)};
+  defect.cause = {
+      .stack = {{law.declared_in, law.method.substr(0, law.method.find('(')), law.line, true}},
+      .law = name_of(law.law)};
+}
+
+}  // namespace heapsum::scan

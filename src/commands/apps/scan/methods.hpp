@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// The methods that a scan starts in.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include <heapsum/apps/scan/scan.hpp>
+#include <heapsum/callers/api.hpp>
+#include <heapsum/drivers/laws.hpp>
+#include <heapsum/projects/project.hpp>
+
+namespace heapsum::scan {
+
+/// Methods that run on one class path. A source with contracts has its own.
+struct Group {
+  struct Method {
+    programs::Entry entry;
+    bool is_public;
+  };
+  programs::JavaPlace place;
+  std::optional<classfile::ClassPath> classes{};  // unless they are the project's
+  std::unique_ptr<callers::Api> api{};
+  std::vector<programs::ClausePlace> clauses{};
+  std::vector<Method> methods{};
+  std::map<programs::Entry, std::string> inherited_from{};
+  std::vector<drivers::LawCase> laws{};
+};
+
+/// Takes only the public methods of a class in an archive. A class that overrides a hidden method also gets those that it
+/// inherits, since only they lead there. Chosen methods replace those that the project declares.
+std::deque<Group> groups_of(const programs::Project& project, const Settings& settings);
+/// The user has asked for no other label, so the scan searches for nothing else.
+bool wants_only_laws(const Settings& settings);
+
+}  // namespace heapsum::scan

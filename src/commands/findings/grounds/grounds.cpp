@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "grounds/grounds.hpp"
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <heapsum/report/text/text_layout.hpp>
+
+namespace heapsum::report {
+
+namespace {
+
+void write_item(const std::string& text, std::ostream& out) {
+  const char* margin = "  ";
+  for (const std::string& line : wrapped(text, kLineWidth - 4)) {
+    out << margin << line << '\n';
+    margin = "    ";
+  }
+}
+
+bool claims_safety(const MethodCheck& method) {
+  return method.gate() == Verdict::safe || method.gate() == Verdict::within_bounds;
+}
+
+/// A refusal after an element was stored is the likeliest to hide a bug.
+std::vector<RefusedCall> listed_refusals(const Grounds& grounds) {
+  std::vector<RefusedCall> all(grounds.refusals.begin(), grounds.refusals.end());
+  std::ranges::stable_partition(all, &RefusedCall::follows_store);
+  return all;
+}
+
+}  // namespace
+
+void write_proved(const Grounds& grounds, std::ostream& out) {
+  std::map<std::string, std::vector<std::string>> by_class;
+  for (const ProvedFact& fact : grounds.proved)
+    by_class[fact.of].push_back(fact.condition + (fact.predicate == "immutable" ? " is immutable"
+                                                  : fact.predicate == "constructed"
+                                                      ? " has passed the checks of a constructor"
+                                                      : ""));
+  for (const auto& [of, conditions] : by_class)
+    out << fmt::format("Proved from the code of {}:\n  {}\n\n", of, fmt::join(conditions, "\n  "));
+}
+
+std::vector<std::string> refusal_lines(const Grounds& grounds) {
+  std::vector<std::string> all;
+  all.reserve(grounds.refusals.size());
+  for (const RefusedCall& one : listed_refusals(grounds))
+    all.push_back(fmt::format("{} refuses with {}: {}", one.method, one.exception, one.calls));
+  return all;
+}
+
+void write_trusted(const CheckFindings& findings, std::ostream& out) {
+  const Grounds& grounds = findings.grounds;
+  if (!grounds.is_java || std::ranges::none_of(findings.methods, claims_safety)) return;
+  const auto ends = [](const MethodCheck& m) { return m.induction && m.induction->is_on_trees; };
+  out << (std::ranges::any_of(findings.methods, ends)
+              ? "\nTermination is proved only where a method says so."
+              : "\nTermination is not proved.")
+      << (grounds.trusted.empty() ? "\n" : " The proofs trust these facts:\n");
+  for (const TrustedFact& fact : grounds.trusted)
+    write_item(fmt::format("{}: {}", fact.name, fact.sentence), out);
+  if (!grounds.refusals.empty()) out << "These exceptions do not count as failures:\n";
+  for (const std::string& line : refusal_lines(grounds)) write_item(line, out);
+  std::map<std::string, std::vector<std::string>> by_reason;
+  for (const UncheckedMethod& one : grounds.unchecked) by_reason[one.reason].push_back(one.method);
+  if (!by_reason.empty()) out << "These methods were not checked:\n";
+  for (const auto& [reason, methods] : by_reason)
+    write_item(fmt::format("{} ({})", fmt::join(methods, ", "), reason), out);
+}
+
+nlohmann::json to_json(const Grounds& grounds) {
+  using nlohmann::json;
+  json all = {{"trusted", json::array()},
+              {"proved", json::array()},
+              {"not_checked", json::array()},
+              {"termination", "not proved"}};
+  for (const TrustedFact& fact : grounds.trusted)
+    all["trusted"].push_back({{"name", fact.name}, {"sentence", fact.sentence}});
+  for (const ProvedFact& fact : grounds.proved)
+    all["proved"].push_back(
+        {{"class", fact.of}, {"predicate", fact.predicate}, {"condition", fact.condition}});
+  for (const UncheckedMethod& one : grounds.unchecked)
+    all["not_checked"].push_back({{"method", one.method}, {"reason", one.reason}});
+  for (const RefusedCall& one : listed_refusals(grounds))
+    all["refusals"].push_back({{"method", one.method},
+                               {"exception", one.exception},
+                               {"ground", one.ground},
+                               {"calls", one.calls}});
+  return all;
+}
+
+}  // namespace heapsum::report
