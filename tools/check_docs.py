@@ -34,10 +34,10 @@ def check_link(document, target):
         complaints.append(f"{document.relative_to(root)}: error: {name or 'the document'} has no section #{anchor}")
 
 
-def check_pages(file, messages):
-    for page in re.findall(r"docs/[\w/-]+\.md", messages):
+def check_pages(file):
+    for page in re.findall(r"docs/[\w/-]+\.md", file.read_text(errors="replace")):
         if not (root / page).exists():
-            complaints.append(f"{file.relative_to(root)}: error: a message names {page}, which does not exist")
+            complaints.append(f"{file.relative_to(root)}: error: it names {page}, which does not exist")
 
 
 def check_blocks(document):
@@ -70,10 +70,11 @@ for page in [*sorted(root.glob("*.md")), *sorted(f for room in ("docs", "example
 for file in sorted(f for room in ("src", "include", "semantics") for f in (root / room).rglob("*") if f.suffix in TOKENS):
     for line, message in sorted(retired_in_messages(file.read_text(), file.suffix)):
         complaints.append(f"{file.relative_to(root)}:{line}: error: {message}")
-    if "docs/" in file.read_text():
-        check_pages(file, " ".join(token["string"] or "" for token in TOKENS[file.suffix].finditer(file.read_text())))
-for file in [root / "dev", *sorted((root / "docs").glob("*.schema.json"))]:
-    check_pages(file, file.read_text())
+NAMING = {".cpp", ".hpp", ".def", ".java", ".javalite", ".js", ".py", ".sh", ".v"}  # in comments or in messages
+for file in [root / "dev", *sorted((root / "docs").glob("*.schema.json")),
+             *sorted(f for room in ROOMS.split("|") for f in (root / room).rglob("*")
+                     if f.suffix in NAMING and f.is_file() and "compatibility" not in f.parts)]:
+    check_pages(file)
 for file in sorted(f for room in ROOMS.split("|") for f in (root / room).rglob("*.?pp")):
     if not file.read_text().startswith("// SPDX-License-Identifier: Apache-2.0\n"):
         complaints.append(f"{file.relative_to(root)}:1: error: no SPDX line")

@@ -12,8 +12,10 @@ import sys
 root = pathlib.Path(sys.argv[1])
 rows = [line.split(":") for line in (root / "docs/rooms.txt").read_text().splitlines() if re.match("[a-z/]+:", line)]
 sees = {room: {room, *rest.split()} for room, rest in rows}
-folders = {room: [root / ("semantics" if room == "semantics" else f"src/{room}"), root / f"include/heapsum/{room}"]
-           for room in sees}
+TIERS = ["core", "java", "commands"]
+tier_of = {room: next((tier for tier in TIERS if (root / "src" / tier / room).is_dir()), "core") for room in sees}
+folders = {room: [root / ("semantics" if room == "semantics" else f"src/{tier_of[room]}/{room}"),
+                  root / f"include/heapsum/{room}"] for room in sees}
 SOLVERS = re.compile(r"z3")
 MAKES_SOLVER = re.compile(r"z3::(solver|optimize)(::simple|[({]| \w+[({][^&]*;)|mk_solver")
 # A value of these types anywhere but in a comparison or a case label, or an assignment to a field that has one.
@@ -50,12 +52,15 @@ for room, places in folders.items():
                 check(room, file, number, include[2], include[1] == '"')
             if MAKES_SOLVER.search(text) and file.name != "z3_solvers.hpp":
                 complaints.append(f"{file.relative_to(root)}:{number}: error: ask heapsum/solver/z3_solvers.hpp for a solver")
-        if room.startswith(("apps/check", "apps/scan", "apps/view", "closure", "cli")):
+        if room.startswith(("apps/check", "apps/scan", "apps/view", "closure", "cli", "tool")):
             if given := GIVES_VERDICT.search(re.sub(r"\s+", " ", file.read_text())):
                 complaints.append(f"{file.relative_to(root)}: error: '{given[0]}': only src/commands/verdict gives a verdict of check")
 for room in sees:
     for unused in sorted(sees[room] - used[room]):
         complaints.append(f"docs/rooms.txt: error: {room} never looks at {unused}")
+    for other in sorted(sees[room]):
+        if TIERS.index(tier_of[other]) > TIERS.index(tier_of[room]):
+            complaints.append(f"docs/rooms.txt: error: {room} may not see {other}, which is in a later tier")
 for module in (root / "src/java/lower", root / "src/java/assumptions"):  # their folders include each other one way
     order = graphlib.TopologicalSorter()
     for file in sorted(module.rglob("*.?pp")):
@@ -96,15 +101,16 @@ for room, places in folders.items():
 
 # The clients of src/java/analysis read no lambda themselves, and those that support exit code 0 look for no write themselves.
 PROVING = ["apps/equiv/java/callers", "apps/equiv/java/initializer_reach", "closure/observers", "assumptions/inputs/pipelines",
-           "programs/contracts/obligations", "lower/initialisers/statements", "apps/check/grounds/audit",
+           "projects/contracts/obligations", "lower/initialisers/statements", "apps/check/grounds/audit",
            "apps/equiv/ledger/audit", "closure/audit"]
 GUESSING = ["drivers/effects", "drivers/accessors", "drivers/sizes", "drivers/parameter_use", "drivers/array_shapes",
-            "programs/lengths", "callers/api", "calls/shared_state", "calls/branches", "blame/argument_flow",
+            "projects/lengths", "callers/api", "calls/shared_state", "calls/branches", "blame/argument_flow",
             "assumptions/code/own_code"]
 for word, clients in (("bootstrap_methods", PROVING + GUESSING), ("putfield", PROVING)):
     for client in clients:
-        if word in (root / f"src/{client}.cpp").read_text():
-            complaints.append(f"src/{client}.cpp: error: '{word}': ask heapsum/analysis/effects.hpp or calls.hpp")
+        [file] = root.glob(f"src/*/{client}.cpp")
+        if word in file.read_text():
+            complaints.append(f"{file.relative_to(root)}: error: '{word}': ask heapsum/analysis/effects.hpp or calls.hpp")
 
 
 UNNAMED = re.compile(r"^namespace \{\n(.*?)^\}  // namespace$", re.M | re.S)
@@ -136,7 +142,9 @@ for place in (root / "src", root / "semantics"):
     for file in sorted(place.rglob("*.cpp")):
         units[next((folder for folder in together if folder in file.parents), file.parent)].append(file)
 for unit, files in units.items():
-    room = unit.relative_to(root / "src" if unit.is_relative_to(root / "src") else root)
+    room = pathlib.Path(*unit.relative_to(root).parts[2 if unit.is_relative_to(root / "src") else 0:])
+    if not room.parts:  # the files of a program, beside the modules of its tier
+        continue
     owner = {}  # of the names that the unit sees, and its own ones
     for header in sorted([*unit.rglob("*.hpp"), *(root / "include/heapsum" / room).rglob("*.hpp")]):
         text = header.read_text()

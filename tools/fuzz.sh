@@ -12,19 +12,19 @@ mkdir -p "$corpus"
 compile() {
   "$compiler" -std=c++20 -g -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all \
     -DHEAPSUM_CHECKS_ABORT -Iinclude -Iproofs-tests/support "$@" "proofs-tests/fuzz/${target}_fuzz.cpp" src/core/base/*.cpp \
-    -lfmt -lzip -o "build/fuzz/${target}_fuzz"
+    -lfmt -lzip -lutf8proc -o "build/fuzz/${target}_fuzz"
 }
 
-# Writes each src/PATH.java as a string literal and compiles the models, as cmake/embed_java.cmake does.
+# Writes each src/java/PATH.java as a string literal and compiles the models, as cmake/embed_java.cmake does.
 embed_java() {
   local source literal
-  for source in src/**/*.java; do
-    literal="build/fuzz/generated/embedded/${source#src/}.inc"
+  for source in src/java/**/*.java; do
+    literal="build/fuzz/generated/embedded/${source#src/java/}.inc"
     mkdir -p "$(dirname "$literal")"
     { printf 'R"heapsum_java('; cat "$source"; echo ')heapsum_java"'; } > "$literal"
   done
   cmake -DOUT=build/fuzz/generated/models.cpp -DROOT="$PWD" -DJAVAC=javac -P cmake/compile_models.cmake
-  "$compiler" -std=c++20 -c -Iinclude -Isrc/models build/fuzz/generated/models.cpp -o build/fuzz/generated/models.o
+  "$compiler" -std=c++20 -c -Iinclude -Isrc/java/models build/fuzz/generated/models.cpp -o build/fuzz/generated/models.o
   objects+=(build/fuzz/generated/models.o)
 }
 
@@ -47,7 +47,7 @@ room_objects() {
   objects=()
   embed_java
   for room in $(with_dependencies "$@"); do
-    folder="src/$room"
+    folder="$(echo src/*/"$room")"
     [ "$room" = semantics ] && folder=semantics
     for file in "$folder"/**/*.cpp; do
       objects+=("build/fuzz/objects/${file%.cpp}.o")
@@ -66,7 +66,7 @@ link() {
   rm -f build/fuzz/libheapsum.a
   ar qcs build/fuzz/libheapsum.a "${objects[@]}"
   "$compiler" -std=c++20 -g1 -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all -Iinclude \
-    "proofs-tests/fuzz/${target}_fuzz.cpp" build/fuzz/libheapsum.a -lfmt -lzip "$@" -o "build/fuzz/${target}_fuzz"
+    "proofs-tests/fuzz/${target}_fuzz.cpp" build/fuzz/libheapsum.a -lfmt -lzip -lutf8proc "$@" -o "build/fuzz/${target}_fuzz"
 }
 
 # The examples, and what once went wrong.
@@ -97,17 +97,17 @@ some_classes() {
 longest=10
 case "$target" in
   reader)
-    compile -Isrc/syntax src/core/syntax/**/*.cpp proofs-tests/support/generate/program_outline.cpp
+    compile -Isrc/core/syntax src/core/syntax/**/*.cpp proofs-tests/support/generate/program_outline.cpp
     our_programs
     more=(-dict=proofs-tests/fuzz/javalite.dict)
     ;;
   classfile)
-    compile -Isrc/classfile src/java/classfile/**/*.cpp
+    compile -Isrc/java/classfile src/java/classfile/**/*.cpp
     some_classes
     more=(-max_len=8192)
     ;;
   archive)
-    compile -Isrc/classfile src/java/classfile/**/*.cpp proofs-tests/support/java/*_bytes.cpp
+    compile -Isrc/java/classfile src/java/classfile/**/*.cpp proofs-tests/support/java/*_bytes.cpp
     more=(-max_len=4096)
     ;;
   lowering)
@@ -119,7 +119,7 @@ case "$target" in
     ;;
   check)
     room_objects apps/check
-    link -lz3 -lz -lseccomp -lcrypto
+    link -lz3 -lz -lseccomp -lcrypto -lpugixml
     our_classes
     our_programs
     longest=30

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A binary search tree without balance. The numbers are the places whose probabilities docs/prob.md compares.
+// A binary search tree without balance. The numbers are the places whose probabilities docs/reference/counting.md compares.
 
 class Node {
   int value;

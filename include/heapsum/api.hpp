@@ -12,7 +12,7 @@
 //     std::cerr << std::get<heapsum::api::Error>(answer).message;
 //
 // A request has the defaults of the command line. What a bound left out is a reason in the answer, never silence.
-// Calls share nothing: several threads may ask at a time. docs/library.md has an example that builds.
+// Calls share nothing: several threads may ask at a time. examples/library/README.md has an example that builds.
 #pragma once
 
 #include <atomic>
@@ -88,12 +88,12 @@ struct Path {
   std::vector<std::string> when{};  // conjuncts on the input; empty: every input
   std::string input{};              // JSON that `heapsum run --heap` reads; empty: not asked for
   bool is_certain = true;           // false: the solver did not answer a question about it
-  /// With deferred sets: the writes by number, such as "a.n := 1", and the meanings of short names (docs/deferred-sets.md).
+  /// With deferred sets: the writes by number, such as "a.n := 1", and the meanings of short names (docs/reference/semantics.md).
   std::map<std::uint32_t, std::string> writes{};
   std::map<std::string, std::string> definitions{};
 };
 
-/// A path's condition, result and final heap as terms over the input. It is the key `graph` of docs/export.md.
+/// A path's condition, result and final heap as terms over the input. It is the key `graph` of docs/reference/formats.md.
 struct Graph {
   using Index = std::uint32_t;  // into `nodes`
   struct Node {

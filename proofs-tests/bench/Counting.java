@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Three loops for the concrete mode; docs/performance.md says what they take beside {@code java -Xint}. */
+/** Three loops for the concrete mode; proofs-tests/bench/README.md says what they take beside {@code java -Xint}. */
 class Counting {
   static int numbers() {
     int sum = 0;

@@ -2,7 +2,7 @@
 // Documents do not lie: every command of a ```console block runs, and prints what the block shows.
 //
 //   The commands run with an installed copy of heapsum, in a folder that has only the installed examples and an empty `build`, as
-//   docs/library.md tells users to prepare it. The lines after `$ command` are its output, and `...` alone on a line stands for
+//   docs/install.md tells users to prepare it. The lines after `$ command` are its output, and `...` alone on a line stands for
 //   any number of lines. `./dev run` and `./dev heapsum` mean heapsum; other `./dev` commands build or install, and `./dev help`
 //   must name them. Commands write only into `build`. A command that ends in <<'EOF' goes on to the line EOF.
 //

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The formats keep what docs/formats.md says: JSON by its schema, DOT that graphviz draws, the same
+// The formats keep what docs/reference/formats.md says: JSON by its schema, DOT that graphviz draws, the same
 // bytes each time.
 #include <string>
 

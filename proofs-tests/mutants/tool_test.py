@@ -122,13 +122,13 @@ class Runs(Project):
         self.assertEqual(self.shell("build/release/a Right && cat src/a.cpp"), SOURCE + "\n")
 
     def test_the_switches_of_a_module_go_into_a_copy_of_the_usual_tests(self):
-        self.write("src/core/a.cpp", SOURCE)
+        self.write("src/tier/core/a.cpp", SOURCE)
         self.write("CMakeLists.txt", PROJECT["CMakeLists.txt"].replace("add_executable(a src/a.cpp)", """
             set(CMAKE_UNITY_BUILD ON)
-            add_library(heapsum_core_checked OBJECT src/core/a.cpp)
+            add_library(heapsum_core_checked OBJECT src/tier/core/a.cpp)
             add_executable(a $<TARGET_OBJECTS:heapsum_core_checked>)"""))
         names = ("method", "harmless", "constant")
-        self.seed(*names, file="src/core/a.cpp")
+        self.seed(*names, file="src/tier/core/a.cpp")
         self.write(TABLE, "".join(f"{name}\ta_test:A.Right\t01234567\n" for name in names))
         self.shell("cmake --preset test && ninja -C build/release")
         said = self.mutants("--module --search 0", 1)

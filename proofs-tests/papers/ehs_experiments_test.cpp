@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The benchmarks of table 1 [ehs 2016] as programs of ours, examples/papers. Their code is not
 // printed. What is printed of BinarySearchTree and TreeMap is met by an invariant that is asserted
-// and a search that follows; docs/experiments.md tells how that was found.
+// and a search that follows; examples/papers/README.md tells how that was found.
 //
 //   BinarySearchTree  GSE 6, 43, 515; lazier# 6, 42, 515; summaries 6, 33, 328, 15563
 //   TreeMap           GSE 11, 127;    lazier# 11, 122;    summaries 11, 73, 887

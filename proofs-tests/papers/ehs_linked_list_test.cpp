@@ -120,7 +120,7 @@ std::string cells(const Config& c, Location l, std::size_t field,
 
 // One call, k = 2: the heap (L R) of the summary as its fields are read. Before the first read
 // every field is {un}. this.head keeps its cell for null when the path has excluded it, until it is
-// dereferenced (docs/differs.md, D9).
+// dereferenced (docs/reference/semantics.md, D9).
 //
 //   this.head   ↦ {null | n1}
 //   this.data0  ↦ {null | d0}

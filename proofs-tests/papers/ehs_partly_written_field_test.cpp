@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The program that refutes the published rule of initialisation [ehs, section 4 and fig. 8, UN;
-// docs/differs.md, D1]. After y := this.g; x.f := this (x not null, k = 1), where x may be this:
+// docs/reference/semantics.md, D1]. After y := this.g; x.f := this (x not null, k = 1), where x may be this:
 //
 //   x ↦ {this if x=this, x1 otherwise}      this.f ↦ {this if x=this, un otherwise}
 //   y ↦ {this, x1, g1}, whichever this.g picks

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The later a policy decides, the fewer paths it has: lazy ≥ lazier ≥ lazier# ≥ summary on every
 // example, complete paths at equal bounds. The exceptions are here in full. In each, --k leaves so
-// little room that lazy cuts what lazier does not have to decide (docs/differs.md, D15).
+// little room that lazy cuts what lazier does not have to decide (docs/reference/semantics.md, D15).
 #include <algorithm>
 #include <fstream>
 #include <map>

@@ -85,7 +85,7 @@ const std::vector<Row> kTables{
      {"3.5098e-3", "2.4310e-3", "7.6777e-4", "3.8802e-4"}},
 };
 
-/// Cells that are printed otherwise, and what we have there (docs/experiments.md has the reasons).
+/// Cells that are printed otherwise, and what we have there (examples/papers/README.md has the reasons).
 const std::map<std::string, const char*> kSlips{
     {"least 1 of 10", "4.2119e-3"},      {"least 3 of 10", "4.2119e-3"},
     {"least 6 of 10", "4.2119e-3"},      {"least 7 of 10", "4.2119e-3"},

@@ -185,7 +185,7 @@ TEST(WrongSummary, ASuccessorHasNoHeap) {
 }
 
 TEST(WrongSummary, AFieldThatWasWrittenOnSomeAliasesIsTakenForUnread) {
-  // What the published rule does (docs/differs.md, D1): the written part of the field is forgotten.
+  // What the published rule does (docs/reference/semantics.md, D1): the written part of the field is forgotten.
   const Fault forget = each([](const Config& before, Config& c, Terms& terms) {
     for (std::size_t i = before.inputs.references.size(); i < c.inputs.references.size(); ++i) {
       const semantics::InputReference& fresh = c.inputs.references[i];

@@ -12,7 +12,7 @@ namespace heapsum::semantics::common {
 //   from   ⟨L R φ η r1 (r0 = * → k)⟩
 //   when   φ′ = φ ∧ eq   may hold          eq = ∨ (φ0 ∧ φ1) over common locations
 //   to     ⟨L R φ′ η true k⟩
-//   differs: the conjuncts for locations of one side only follow from S8; docs/differs.md, D5.
+//   differs: the conjuncts for locations of one side only follow from S8; docs/reference/semantics.md, D5.
 // RULE   common/equal-false                                  [ehs, fig. 9, Equals (references-false) →EQ]
 //   from   ⟨L R φ η r1 (r0 = * → k)⟩
 //   when   φ′ = φ ∧ ¬eq   may hold

@@ -225,7 +225,7 @@ def structure_lines() -> Iterator[str]:
 
 def opt_in_lines(tree: Path) -> Iterator[str]:
     """Yields the options that change the question. A tree that lacks `--inputs built` has none of them."""
-    if not (tree / "src/commands/apps/check/states/built_inputs.cpp").exists():
+    if not any(tree.glob("src/**/apps/check/states/built_inputs.cpp")):
         return
     for name in (str(file.relative_to(tree)) for folder in LINKED for file in (tree / folder).glob("*.java")):
         yield line_of("check", name, ["--inputs built", f"--max-work {CLASS_WORK}"])

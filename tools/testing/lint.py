@@ -25,6 +25,8 @@ from list_cases import CACHE
 FIRST_RELEASE = "d20668d8"
 MOST_FILES = 280
 TIDY = "clang-tidy-22"  # Debian's older versions also match each check against the library headers
+SPLIT_FROM = {"naming": "report", "findings": "report", "projects": "programs", "attempts": "task", "arguments": "options",
+              "tool": "cli"}
 ROOT = Path(__file__).resolve().parents[2]
 
 
@@ -43,8 +45,17 @@ def git(*words: str) -> list[str]:
     return [name for name in done.stdout.split("\0") if name]
 
 
+def before_the_move(name: str) -> tuple[str, ...]:
+    """Returns the module that a source had before the tiers became folders, and its file name."""
+    found = re.fullmatch(r"(?:src(?:/core|/java|/commands)?|include/heapsum)/((?:apps/)?\w+)/(?:.*/)?(.+)", name)
+    return (SPLIT_FROM.get(found[1], found[1]), found[2]) if found else (name,)
+
+
 def new_files() -> list[Path]:
-    added = git("diff", "-z", "--name-only", "--find-renames", "-l0", "--diff-filter=A", FIRST_RELEASE)
+    """Git takes a moved file for a new one if half of it has changed since, so such files are known by their names."""
+    changes = ("diff", "-z", "--name-only", "--find-renames", "-l0", FIRST_RELEASE)
+    gone = set(map(before_the_move, git(*changes, "--diff-filter=D")))
+    added = [name for name in git(*changes, "--diff-filter=A") if before_the_move(name) not in gone]
     return sorted(ROOT / name for name in added + git("ls-files", "-z", "--others", "--exclude-standard"))
 
 
@@ -71,7 +82,11 @@ def build_units(build: Path) -> list[Unit]:
 
 def nearest(units: Sequence[Unit], file: Path) -> Unit:
     """Returns the first unit that compiles the file, else one that compiles files of the nearest folder."""
-    module = str(file).replace("/include/heapsum/semantics/", "/semantics/").replace("/include/heapsum/", "/src/")
+    module = str(file).replace("/include/heapsum/semantics/", "/semantics/")
+    if file.is_relative_to(ROOT / "include/heapsum"):
+        parts = file.relative_to(ROOT / "include/heapsum").parts
+        for folder in ROOT.glob("/".join(("src/*", *parts[:2 if parts[0] == "apps" else 1]))):
+            module = str(folder / file.name)
     return max(units, key=lambda unit: max(len(os.path.commonpath([module, other])) for other in unit.files))
 
 

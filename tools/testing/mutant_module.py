@@ -24,8 +24,13 @@ WITHOUT_CHECKED_COPY = {"verdict"}
 START_THE_BINARY = ("syntax_attributes_test:",)
 
 
+def folder_of(mutant: Mutant) -> str:
+    """Returns the folder of its module: src/TIER/MODULE, or one at the root."""
+    return "/".join(mutant.file.split("/")[:3 if mutant.file.startswith("src/") else 1])
+
+
 def module_of(mutant: Mutant) -> str:
-    return mutant.file.removeprefix("src/").partition("/")[0]
+    return folder_of(mutant).rpartition("/")[2]
 
 
 def command_for(target: str) -> list[str]:
@@ -58,7 +63,7 @@ class ModuleBuild(Build):
     def add_switches(self, mutants: Sequence[Mutant]) -> None:
         """The mutants are those of one module."""
         module = module_of(mutants[0])
-        folder = f"src/{module}" if mutants[0].file.startswith("src/") else module
+        folder = folder_of(mutants[0])
         shutil.rmtree(SCRATCH, ignore_errors=True)
         shutil.copytree(ROOT / folder, SCRATCH / folder)
         for name in {mutant.file for mutant in mutants}:

@@ -27,7 +27,7 @@
 // - Of an array of references a policy with certain references finds out which element an index
 //   names, t = j. In s_s it names the same: HC is asked together with that.
 // - The other pairs of a reference must not hold together with HC (mutual exclusion, def. 11). That
-//   allows for pairs which are false on every heap of the path (docs/differs.md, D9) and for guards
+//   allows for pairs which are false on every heap of the path (docs/reference/semantics.md, D9) and for guards
 //   which say nothing of whether the object exists (D3).
 // - Bools and ints: a symbol of s_l becomes the symbol of the same field of h of the holder. After
 //   this renaming φ_s and HC must imply that the two terms are equal, and φ_l and φ_s with HC must

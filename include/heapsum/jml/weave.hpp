@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Weaving turns the JML comments of Java sources into code of the same sources (docs/jml.md).
+// Weaving turns the JML comments of Java sources into code of the same sources (docs/reference/jml.md).
 //
 //   auto woven = weave({source}, {});   // empty: the source has no contracts
 //

@@ -6,7 +6,7 @@
 //
 // The machine is started at the first call and asked again and again. Each call has the classes of the class path
 // loaded anew, so that their static fields are as at the start. A machine that ends, or in which something goes on after
-// a call, is replaced. docs/safety.md says what a call can and cannot do.
+// a call, is replaced. docs/reference/java.md says what a call can and cannot do.
 #pragma once
 
 #include <chrono>

@@ -132,7 +132,7 @@ std::map<std::uint32_t, std::vector<const ComparisonRow*>> comparable_rows(
 std::vector<std::string> flow_differences(const Comparison& comparison);
 
 void write_text(const Comparison& comparison, std::ostream& out);
-/// A heading, then one line a row; described in docs/formats.md.
+/// A heading, then one line a row; described in docs/reference/formats.md.
 void write_csv(const Comparison& comparison, std::ostream& out);
 /// One object, schema: docs/comparison.schema.json.
 void write_json(const Comparison& comparison, std::ostream& out);

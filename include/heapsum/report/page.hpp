@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // One page to look at, in one file: source, paths, verdicts, comparisons, probabilities. It opens from disk and asks no
-// network. docs/view.md describes it.
+// network. docs/reference/formats.md describes it.
 //
 //   Page page(out, "List.both", sources);
 //   const auto paths = page.paths();   // a writer, for task::explored

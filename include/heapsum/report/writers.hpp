@@ -79,11 +79,11 @@ struct TextStyle {
 };
 
 std::unique_ptr<Writer> make_text_writer(const TextStyle& style, std::ostream& out);
-/// One object, schema: docs/findings.schema.json; described in docs/formats.md.
+/// One object, schema: docs/findings.schema.json; described in docs/reference/formats.md.
 std::unique_ptr<Writer> make_json_writer(std::ostream& out);
 /// The same without decisions and graphs. Only a complete path that has no writes in its place has a heap.
 std::unique_ptr<Writer> make_brief_json_writer(std::ostream& out);
-/// SMT-LIB 2.6, for all paths of an unmerged summary of a Javalite program; described in docs/export.md.
+/// SMT-LIB 2.6, for all paths of an unmerged summary of a Javalite program; described in docs/reference/formats.md.
 /// It needs no words, but takes whole paths unless told otherwise, so that other writers can share them.
 std::unique_ptr<Writer> make_smt_writer(const syntax::Program& program, std::ostream& out,
                                         Formulas formulas = Formulas::whole);

@@ -43,7 +43,7 @@ struct Bounds {
   /// A summary's read that initialises at least so many fields gives them one choice and one new object. The paths stay
   /// the same, but their states cannot be merged.
   std::uint32_t shares_from = kUnbounded;
-  /// A summary initialises fields by the paper's published rule, which is wrong (docs/differs.md, D1). For `diff` alone.
+  /// A summary initialises fields by the paper's published rule, which is wrong (docs/reference/semantics.md, D1). For `diff` alone.
   bool has_published_rule = false;
   /// k bounds an assumed invariant in the place of `unwind`, and its errors make the input invalid (invariants.hpp).
   bool counts_levels = false;

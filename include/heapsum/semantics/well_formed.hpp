@@ -13,7 +13,7 @@
 //   calls        as many activations are counted as there are returns to come
 //
 // The machine keeps these by construction and does not ask; proofs-tests/theorems does.
-// differs: that each guard is satisfiable with the path is not among them (docs/differs.md, D9).
+// differs: that each guard is satisfiable with the path is not among them (docs/reference/semantics.md, D9).
 #pragma once
 
 #include <optional>

@@ -88,7 +88,7 @@ constexpr std::string_view word(Invariant how) {
   return "?";
 }
 
-/// How a summary keeps its location sets (docs/deferred-sets.md). Both have the same paths.
+/// How a summary keeps its location sets (docs/reference/semantics.md). Both have the same paths.
 enum class Sets : std::uint8_t { listed, deferred };
 
 struct Settings {

@@ -67,13 +67,13 @@ TEST(Reports, FilesAreWholeWhateverQuietLeavesOut) {
   }
 }
 
-TEST(Reports, RunWritesOnePageAndSaysSo) {
+TEST(Reports, RunWritesOnePageAndRefusesASecond) {
   const ScratchFolder folder;
-  const ToolRun run = with(
-      {"run", kList, "--format", "html"},
-      {"--report", "html=" + folder.path("b.html"), "--report", "dot=" + folder.path("a.dot")});
-  EXPECT_EQ(run.exit_code, 0);
-  EXPECT_TRUE(says(run, "run writes one page only")) << run.err;
+  const Words page{"run", kList, "--format", "html"};
+  const ToolRun second = with(page, {"--report", "html=" + folder.path("b.html")});
+  EXPECT_EQ(second.exit_code, 1);
+  EXPECT_TRUE(says(second, "run writes one page only")) << second.err;
+  EXPECT_EQ(with(page, {"--report", "dot=" + folder.path("a.dot")}).exit_code, 0);
   EXPECT_EQ(content(folder.path("a.dot")), heapsum({"run", kList, "--format", "dot"}).out);
 }
 

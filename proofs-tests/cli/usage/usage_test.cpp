@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A command line means something, or it is refused before any work, in words that say what is wanted. Those that
-// get a warning are in warnings_test.cpp.
+// have an option without an effect are in needless_options_test.cpp.
 #include <string>
 #include <vector>
 

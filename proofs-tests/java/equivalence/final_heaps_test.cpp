@@ -400,54 +400,19 @@ TEST_F(FinalHeaps, NoTestAssertsTheStateOfAnEnumConstantThatOtherTestsChange) {
   EXPECT_TRUE(ends(run("junit old 'ModeTest HandTest STest'"), 0, "OK")) << tests();
 }
 
-TEST_F(FinalHeaps, EquivRenewsTheTestsThatItsLastReleaseWroteButKeepsThoseOfTestgen) {
-  const std::string stored = root() / "proofs-tests/cli/compatibility/583b551d/files";
-  ASSERT_EQ(run("cp -r '" + stored + "'/{old,new,compared} .").exit_code, 0);
-  const std::string equiv = "bounded equiv old new --replay off --tests compared";
-  EXPECT_TRUE(ends(run(equiv), 10, "PriceTest.java is a copy"));
-  ASSERT_EQ(
-      run("bounded testgen old --no-run -o compared && cp compared/PriceTest.java kept").exit_code,
-      0);
-  EXPECT_TRUE(ends(run(equiv), 10, "PriceTest.java has other tests and stays"));
-  EXPECT_EQ(run("cmp kept compared/PriceTest.java").exit_code, 0);
-}
-
-TEST_F(FinalHeaps, TheTestsOfEquivRunUnderTheNamesOfEachRelease) {
+TEST_F(FinalHeaps, EquivWritesEachTestOnceAndLeavesATestOfAnotherNameAlone) {
   const std::string source = R"(public class S {
       public static int f(int a) { return a + 1; }
       public static int g(int a) { return a / 0; }
-      public static int h(int a) { return a + 3; }
-    }
-    class SDefect {})";
-  const std::string equiv = "bounded equiv old new --replay off --tests heapsum-tests";
-  versions(source, "s/3/4/");
-  ASSERT_EQ(run(equiv).exit_code, 10);
+    })";
+  const std::string own = "class STest {}";
+  folder_.write("heapsum-tests/STest.java", own);
   versions(source, "s/[01]/2/");
-  ASSERT_EQ(run(equiv).exit_code, 10);
-  EXPECT_TRUE(ends(run("junit new 'STest S_DefectTest SEquivTest SEquivDefectTest'"), 1,
-                   "Tests run: 4,  Failures: 4"));
-}
-
-TEST_F(FinalHeaps, EquivDoesNotTakeTheNameOfATestOfTheProject) {
-  versions("package p; public class S { public static int f() { return 1; } }", "s/1/2/");
-  const std::string own = "package p; class STest {}";
-  folder_.write("module/src/test/java/p/STest.java", own);
-  folder_.write("repository/checks/p/STest.kt", own);
-  folder_.write("other/src/test/java/q/STest.java", "package q; class STest {}");
-  ASSERT_EQ(run("git init -q repository; for p in module repository other; do mkdir -p $p/src; cp "
-                "-r new $p/src/main; done")
-                .exit_code,
-            0);
-  const auto files = [&](const std::string& project, const std::string& out) {
-    return run("bounded equiv old " + project + "/src/main --replay off -q --tests " + out +
-               "; ls " + out + "/p")
-        .out;
-  };
-  EXPECT_EQ(files("module", "a"), "SEquivTest.java\n");
-  EXPECT_EQ(files("repository", "b"), "SEquivTest.java\n");
-  EXPECT_EQ(files("other", "c"), "SEquivTest.java\nSTest.java\n");
-  EXPECT_EQ(files("module", "module/src/test/java"), "SEquivTest.java\nSTest.java\n");
-  EXPECT_EQ(run("cat module/src/test/java/p/STest.java").out, own);
+  ASSERT_EQ(run("bounded equiv old new --replay off --tests heapsum-tests").exit_code, 10);
+  EXPECT_EQ(run("ls heapsum-tests").out, "SEquivDefectTest.java\nSEquivTest.java\nSTest.java\n");
+  EXPECT_EQ(run("cat heapsum-tests/STest.java").out, own);
+  EXPECT_TRUE(
+      ends(run("junit new 'SEquivTest SEquivDefectTest'"), 1, "Tests run: 2,  Failures: 2"));
 }
 
 TEST_F(FinalHeaps, TestsUseNoMemberOfTheJdkThatJava8Lacks) {

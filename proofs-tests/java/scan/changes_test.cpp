@@ -76,7 +76,7 @@ TEST_F(Changes, ADifferenceIsShownByItsShortestCallsAndHasATest) {
   EXPECT_LE(occurrences(found.out, R"(shelf\.put\()"), 4) << found.out;
   EXPECT_FALSE(says(found, "this.count")) << found.out;
   EXPECT_TRUE(ends(found, 10, "passes on the old version and fails on the new"));
-  EXPECT_EQ(run("ls out").out, "ShelfEquivTest.java\nShelfTest.java\n");
+  EXPECT_EQ(run("ls out").out, "ShelfEquivTest.java\n");
 }
 
 TEST_F(Changes, ManyCallsAConstantOfTheJdkAndAReturnedIteratorShowDifferences) {

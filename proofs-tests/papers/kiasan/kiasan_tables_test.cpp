@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Kiasan's programs with arrays, sets, lists and trees of objects [kiasan, tables 8.1 to 9.9], as programs of ours: the counts
-// that the header of each file in examples/papers has, for small k. docs/experiments.md says which are the published ones.
+// that the header of each file in examples/papers has, for small k. examples/papers/README.md says which are the published ones.
 #include <functional>
 #include <ostream>
 #include <string>

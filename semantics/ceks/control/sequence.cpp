@@ -17,7 +17,7 @@ void evaluate(Config& c, ExprId at, const syntax::Begin& e, std::uint32_t i) {
 // RULE   ceks/begin-empty                                    [ehs 2016, Begin (no args)]
 //   from   ⟨L R φ η (begin) k⟩
 //   to     ⟨L R φ η r_null k⟩
-//   differs: the paper's right side has no value; docs/differs.md, D7.
+//   differs: the paper's right side has no value; docs/reference/semantics.md, D7.
 // RULE   ceks/begin-eval                                     [ehs 2016, Begin (arg0 eval)]
 //   from   ⟨L R φ η (begin e0 e1 …) k⟩
 //   to     ⟨L R φ η e0 (begin * (e1 …) → k)⟩

@@ -69,7 +69,7 @@ void identify(const Step& s, Config& c, Location l,
 
 // What needs no decision: a symbolic reference is the same as itself; a symbolic location is not
 // null, and no object that the program made.
-// differs: the dissertation resolves also for the latter two (docs/differs.md, D14).
+// differs: the dissertation resolves also for the latter two (docs/reference/semantics.md, D14).
 void compare(const Step& s, Config& c, const Reference& a, const Reference& b,
              const Comparable& then) {
   const Reference left = c.current(a), right = c.current(b);

@@ -19,7 +19,7 @@ namespace heapsum::semantics::summary {
 //          θ_orig  = {(¬φx ∧ ψ′, l′) | (ψ′, l′) ∈ L(R(lx, f))}
 //   to     (L[rf ↦ θ_null ∪ θ_alias ∪ θ_new ∪ θ_orig] R[(lx, f) ↦ rf][(lf, f) ↦ r_un …]
 //           φ ∧ (φx ∧ rf picks la ⇒ φa, …) r f C)
-//   differs: φx is φ0 ∧ ψ, the paper's 𝕌ℕ gives φ0 alone (docs/differs.md, D1). That rf picks only
+//   differs: φx is φ0 ∧ ψ, the paper's 𝕌ℕ gives φ0 alone (docs/reference/semantics.md, D1). That rf picks only
 //   what is there is said once, on the path, instead of by φa in each guard (D2). Where lx exists
 //   only under φx, θ does not repeat φx and θ_orig has no l_un (D3). One lf stands for all classes
 //   of a family (docs/decisions/0004-one-location-for-all-classes.md). Many places of one read may share

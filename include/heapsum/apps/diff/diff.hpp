@@ -22,7 +22,7 @@ struct Settings {
   std::function<void(std::uint64_t pairs)> on_progress{};  // so many are related so far
   task::BoundKinds accepted{};  // paths that these cut leave the sides related within bounds
   bool has_published_rule =
-      false;  // the summary initialises by the paper's wrong rule (docs/differs.md, D1)
+      false;  // the summary initialises by the paper's wrong rule (docs/reference/semantics.md, D1)
   std::uint64_t samples = 0;  // if not 0, only so many sampled paths are compared
   std::uint64_t seed = 0;     // of the sampled paths
   bool certifies =

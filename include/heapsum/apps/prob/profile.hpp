@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A profile: how likely the values of numbers, the sizes of inputs and the operations of a driver are. docs/prob.md has the form.
+// A profile: how likely the values of numbers, the sizes of inputs and the operations of a driver are. docs/reference/counting.md has the form.
 #pragma once
 
 #include <optional>

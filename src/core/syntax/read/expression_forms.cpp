@@ -57,6 +57,8 @@ ExprId ExpressionParser::assign_form(Span span, const Items& items) {
 
 ExprId ExpressionParser::infix_form(Span span, const Items& items) {
   const std::string_view op = word_at(items[1]);
+  if (items.size() != 3 && (op == "and" || op == "or"))
+    return wrong_shape(span, fmt::format("(e {0} e), and for more operands ({0} e e e)", op));
   if (items.size() != 3)
     return wrong_shape(span,
                        fmt::format("(e {0} e), and for three operands (e {0} (e {0} e))", op));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Contracts of classes without source: p/C.jml beside the class path is about the class p.C (docs/jml.md).
+// Contracts of classes without source: p/C.jml beside the class path is about the class p.C (docs/reference/jml.md).
 #pragma once
 
 #include <string>
