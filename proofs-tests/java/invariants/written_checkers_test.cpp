@@ -63,6 +63,49 @@ TEST_F(WrittenChecker, ALoggerOnTheWayToFalseIsNoObstacle) {
   EXPECT_TRUE(ends(briefly("wrong"), 10, "invariant failure"));
 }
 
+TEST_F(WrittenChecker, AFailureThatAlsoBreaksTheInvariantIsConfirmedAtItsOwnLine) {
+  write(R"(private int size;
+    boolean valid() { return size >= 0; }
+    public void asserts(int n) {
+      size = n;
+      assert valid();
+    }
+    public void inCallee(int n) {
+      size = n;
+      asserts(n);
+    }
+    public void divides(int n) {
+      size = -1;
+      size = 0 / n;
+    }
+    public void right(int n) {
+      size = n & 7;
+      assert valid();
+    })");
+  for (const char* entry : {"asserts", "inCallee", "divides"}) {
+    const ToolRun run = keeps(fmt::format("--calls 0 --entry {}", entry));
+    EXPECT_TRUE(ends(run, 10, "reproduced on a JVM")) << entry;
+    EXPECT_FALSE(says(run, "unconfirmed")) << run.out;
+  }
+  EXPECT_EQ(keeps("--entry right").exit_code, 0);
+}
+
+TEST_F(WrittenChecker, AnExcusedThrowDoesNotKeepTheBoundsFromRising) {
+  write(kOrdered + R"(
+    boolean valid() { return ordered(); }
+    void deep(int key) {
+      if (root != null && root.left != null && root.left.left != null && root.left.left.left != null)
+        root.left.left.left.key = key;
+    }
+    public void guarded(int key) { if (key < 0) throw new IllegalArgumentException(); deep(key); }
+    public void ofEmpty() { if (root == null) throw new IllegalStateException(); deep(root.key); }
+    public void right(int key) { if (key < 0) throw new IllegalArgumentException(); })");
+  for (const char* entry : {"guarded", "ofEmpty"})
+    EXPECT_TRUE(ends(keeps(fmt::format("--calls 0 --entry {}", entry)), 10, "invariant failure"))
+        << entry;
+  EXPECT_TRUE(ends(keeps("--entry right"), 0, "excused"));
+}
+
 TEST_F(WrittenChecker, ALoggerThatRepairsTheTreeIsOne) {
   write(kOrdered + kCut + R"(
     void note() { root = null; }

@@ -94,6 +94,9 @@ TEST(Arrays, WhatIsWrongIsSaid) {
   const std::vector<Refused> all{
       {"(new (array int))",
        "2:1 this expression has the wrong parts (its form is (new (array T) e), with a length e)"},
+      {"(true or true or true)",
+       "2:1 this expression has the wrong parts (its form is (e or e), and for more operands (or e "
+       "e e))"},
       {"((new (array int) true) $ length)",
        "2:19 the length is of type int, but this is of type bool"},
       {"((new (array Q) 1) $ length)", "2:7 no class 'Q' (did you mean 'C'?)"},

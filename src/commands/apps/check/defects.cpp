@@ -480,8 +480,10 @@ class Confirmer {
     const bool never_ends =
         d.kept.breakage && d.kept.breakage->how == report::Breakage::How::never_ends;
     const auto at_most = d.is_endless_loop() || never_ends ? kForEndlessLoop : java_.at_most;
-    jvm::Ending end =
-        java_.machine->run(d.scenario, *java_of(task_.target), at_most, java_.patience);
+    java::Scenario call = d.scenario;
+    // A failure of the method itself often leaves the invariant broken, whose assertion would hide it.
+    if (!syntax::is_kept(program_, site.where)) call.kept.clear();
+    jvm::Ending end = java_.machine->run(call, *java_of(task_.target), at_most, java_.patience);
     d.refused = end.refused;
     has_moved_keys_ = end.has_moved_keys;
     has_hung_ = end.kind == jvm::Ending::Kind::timed_out;

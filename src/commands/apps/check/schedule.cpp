@@ -11,6 +11,7 @@
 #include <heapsum/task/scheduler.hpp>
 
 #include "java/reached.hpp"
+#include "keeping/verdicts.hpp"
 #include "passes.hpp"
 #include "states/built_states.hpp"
 #include "targets/shared_attempts.hpp"
@@ -221,7 +222,7 @@ class Checker {
     const auto judge = [this, until](const CheckedMethod& m) {
       const report::MethodCheck& c = m.table.search().value().row;
       return task::Foothold{
-          m.table.verdict() == Verdict::safe || (until == Until::defect && m.has_defect()),
+          m.table.verdict() == Verdict::safe || (until == Until::defect && is_violated(m)),
           m.is_stopped(),
           is_open(m) ? m.left_out_by() : task::BoundKinds{},
           c.options,
@@ -242,7 +243,19 @@ class Checker {
     if (m.is_stopped() || !m.left_out_by().any()) return false;
     if (m.table.verdict() == Verdict::within_bounds && settings_.raised.any()) return true;
     return is_patient() ||
-           (m.table.verdict() == Verdict::inconclusive && m.table.unconfirmed().empty());
+           (apart_from_refusals(m) == Verdict::inconclusive && m.table.unconfirmed().empty());
+  }
+
+  /// A throw that --keeps excuses decides nothing.
+  [[nodiscard]] Verdict apart_from_refusals(const CheckedMethod& m) const {
+    if (!settings_.excuses_refusals || !m.has_defect()) return m.table.verdict();
+    verdict::Table excused = m.table;
+    excuse_refusals(excused.defects());
+    return excused.gate();
+  }
+
+  [[nodiscard]] bool is_violated(const CheckedMethod& m) const {
+    return m.has_defect() && apart_from_refusals(m) == Verdict::violation;
   }
 
   /// Uses the time and the work that all methods have left, so that none is the worse for it. A defect within low bounds must
@@ -250,7 +263,7 @@ class Checker {
   void raise_bounds(Until until) {
     task::TaskNumbers open = task::all_tasks(checked_.size());
     std::erase_if(open, [&](std::size_t at) {
-      return !is_open(checked_[at]) || checked_[at].has_defect() != (until == Until::end);
+      return !is_open(checked_[at]) || is_violated(checked_[at]) != (until == Until::end);
     });
     if (open.empty() || !pass::kHigherBounds.runs()) return;
     scheduler_.round(open, [&](const Turn& turn) {
