@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include <heapsum/projects/targets.hpp>
 #include <heapsum/task/engine.hpp>
 
 #include "surface.hpp"
@@ -55,7 +56,7 @@ class World {
   World(const Surface& surface, std::shared_ptr<const programs::Target> menu, const Budget& budget);
 
   [[nodiscard]] const syntax::Program& program() const { return menu_->program; }
-  [[nodiscard]] const lower::JavaNames& names() const { return *menu_->java; }
+  [[nodiscard]] const lower::JavaNames& names() const { return *java_of(*menu_); }
   [[nodiscard]] const Surface& surface() const { return surface_; }
   guard::Terms& terms() { return terms_; }
   semantics::Machine& machine() { return engine_.machine; }

@@ -110,6 +110,14 @@ int exit_code(report::Comparisons all) {
 
 }  // namespace
 
+std::vector<programs::Wanted> programs_of(const options::Compare& given) {
+  programs::Wanted first = given.what;
+  const std::vector<std::string> more = std::exchange(first.more, {});
+  std::vector<programs::Wanted> all{first};
+  for (const std::string& program : more) all.emplace_back(first).program = program;
+  return all;
+}
+
 int run_compare(const options::Compare& options, cluster::Job* job) {
   catch_interrupts();
   task::Budget of_all_rows = options.how.how.budget;

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The commands of the core, for a program to list.
-#include <utility>
-
 #include <heapsum/cli/command.hpp>
 
 #include "../supervisor/failing_paths.hpp"
@@ -13,14 +11,6 @@
 namespace heapsum::cli {
 
 namespace {
-
-std::vector<programs::Wanted> each_alone(const options::Compare& given) {
-  programs::Wanted first = given.what;
-  const std::vector<std::string> more = std::exchange(first.more, {});
-  std::vector<programs::Wanted> all{first};
-  for (const std::string& program : more) all.emplace_back(first).program = program;
-  return all;
-}
 
 CommandPtr text_command(const char* name, const char* text,
                         void (*add_options)(CLI::App&, options::Texts&)) {
@@ -48,7 +38,7 @@ CommandPtr compare_command(options::AddSource add_source) {
   return make_command<options::Compare>(
       "compare", "Compare the path counts and costs of policies at several bounds",
       [add_source](CLI::App& app, options::Compare& o) { add_compare(app, o, add_source); },
-      {[](options::Compare& o, cluster::Job* job) { return run_compare(o, job); }, each_alone});
+      {[](options::Compare& o, cluster::Job* job) { return run_compare(o, job); }, programs_of});
 }
 
 CommandPtr completion_command() {

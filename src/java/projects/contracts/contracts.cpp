@@ -13,6 +13,7 @@
 #include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/classfile/read.hpp>
 #include <heapsum/jml/class_files.hpp>
+#include <heapsum/projects/java_options.hpp>
 
 #include "related.hpp"
 

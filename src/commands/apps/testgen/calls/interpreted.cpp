@@ -9,6 +9,7 @@
 #include <heapsum/calls/solved.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/java/resolve.hpp>
+#include <heapsum/projects/targets.hpp>
 #include <heapsum/report/describe.hpp>
 
 #include "call_tests.hpp"
@@ -73,7 +74,7 @@ std::optional<jvm::TestRun> interpreted(const programs::Target& driver,
   });
   const auto ran = run(program, semantics::default_input_heap(program), own, kWorkOfInterpreted);
   if (!ran || !ran->result) return {};
-  const java::Heap heap = java::heap_of(java::JavaView(program, *driver.java), ran->after);
+  const java::Heap heap = java::heap_of(java::JavaView(program, *java_of(driver)), ran->after);
   const java::Object* record =
       heap.find(java::value_of(*ran->result, classfile::TypeKind::reference));
   if (record == nullptr) return {};
