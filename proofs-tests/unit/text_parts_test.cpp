@@ -44,7 +44,7 @@ TEST(TextParts, AWideCharacterTakesTwoColumnsAndACombiningMarkNone) {
 TEST(TextParts, TheCaretStandsUnderItsWordAndTheLocationCountsCharacters) {
   const auto shown = [](const std::string& before) {
     const auto at = static_cast<std::uint32_t>(before.size());
-    return render({{at, at + 3}, "wrong"}, Source("f", before + "bad"));
+    return render({{at, at + 3}, "wrong", ""}, Source("f", before + "bad"));
   };
   EXPECT_EQ(shown("\u6728\u6728 "), "f:1:4: error: wrong\n    \u6728\u6728 bad\n         ^~~\n");
   EXPECT_EQ(shown("\u00e9\u00e9 "), "f:1:4: error: wrong\n    \u00e9\u00e9 bad\n       ^~~\n");

@@ -230,7 +230,10 @@ const std::string kProbed = kOrdered + kCut + R"(
 TEST_F(WrittenChecker, APassThatCannotBeFoldedPassesOnlyWithinAcceptedBounds) {
   write(kProbed);
   EXPECT_TRUE(ends(briefly("right"), 5, "lacksSmall cannot be folded"));
-  const ToolRun accepted = briefly("right", "--accept k,unwind");
+  const std::string within =
+      "--entry right --invariant unfold --unwind 1 --calls 0 --accept k,unwind --k ";
+  EXPECT_TRUE(ends(keeps(within + "12"), 5, "which is less than --k 12"));
+  const ToolRun accepted = keeps(within + "2");
   EXPECT_TRUE(ends(accepted, 0, "safe within bounds"));
   EXPECT_TRUE(says(accepted, "it keeps ordered,")) << accepted.out;
 }

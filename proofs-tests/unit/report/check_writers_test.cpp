@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include <heapsum/findings/check.hpp>
-#include <heapsum/report/page.hpp>
+#include <heapsum/findings/on_page.hpp>
 
 namespace heapsum::testing::check_writers_test {
 namespace {

@@ -199,12 +199,15 @@ Implier::Names Implier::add_walks(const Walk& walk) {
     whole += fmt::format(" (var bool holds := (this @ {0} {2}) in (begin (this @ {1} {2}) holds))",
                          visit, clear, root);
   const MethodId m = add_method(name, {}, fmt::format("(and true{})", whole));
-  program_.written.emplace(program_[m].body, walk.meaning);
+  program_.written.emplace(
+      program_[m].body,
+      walk.meaning + (walk.kind == Implied::tree && roots.size() > 1 ? " from each root" : ""));
   return {fmt::format("{}.{}", holder_, name)};
 }
 
 Implier::Names Implier::add_tree() {
-  if (descent_.links.empty()) return {};
+  // Along a link and its back link, only a single node would be a tree.
+  if (descent_.links.empty() || descent_.has_back_link) return {};
   return add_walks({Implied::tree,
                     "a tree along " + listed({descent_.links.begin(), descent_.links.end()}),
                     "true", "false"});

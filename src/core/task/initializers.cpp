@@ -45,7 +45,7 @@ class InitializerRuns {
       if (end.outcome().kind != semantics::OutcomeKind::returned) return;
       for (const auto& [e, m] : roles_.starts)
         if (m == initializer) roles_.initializations.insert(e);
-      add_constants(end, written);
+      add_constants(end, written, program_[initializer].owner);
     });
   }
 
@@ -87,7 +87,8 @@ class InitializerRuns {
     return Initial{Initial::OfEnum{of, std::get<guard::NumberTerm>(ordinal).value()}};
   }
 
-  void add_constants(const semantics::Config& c, const std::set<FieldSlot>& written) {
+  void add_constants(const semantics::Config& c, const std::set<FieldSlot>& written,
+                     syntax::ClassId owner) {
     const auto& statics = c.heap[Location::input(program_.has_this() ? 1 : 0)].fields;
     const bool has_end = end_ && written.contains(end_->second);
     const Location sentinel = has_end ? object_in(statics[end_->second.index()]) : Location();
@@ -97,7 +98,9 @@ class InitializerRuns {
                      syntax::field(program_, *program_.statics, slot).type.resolved, sentinel);
       if (!value) continue;
       roles_.constants.emplace(slot, *value);
-      if (const auto* constant = std::get_if<Initial::OfEnum>(&value->value))
+      // Another class may hold only some constants of an enum.
+      if (const auto* constant = std::get_if<Initial::OfEnum>(&value->value);
+          constant != nullptr && constant->of == owner)
         roles_.enums[constant->of] = std::max(roles_.enums[constant->of], constant->ordinal + 1);
     }
     if (sentinel.is_null()) return;
@@ -163,6 +166,12 @@ void add_initial_state(const syntax::Program& program, syntax::Roles& roles) {
   if (own.empty()) return;
   InitializerRuns runs(program, roles, is_static ? end : std::nullopt);
   for (const auto& [initializer, start] : own) runs.run(start, initializer);
+  const auto is_of_unknown_enum = [&](const auto& field) {
+    const auto* constant = std::get_if<Initial::OfEnum>(&field.second.value);
+    return constant != nullptr && !roles.enums.contains(constant->of);
+  };
+  std::erase_if(roles.constants, is_of_unknown_enum);
+  std::erase_if(roles.fields_of_end, is_of_unknown_enum);
 }
 
 }  // namespace heapsum::task

@@ -21,12 +21,13 @@ bool is_erased_element(const classfile::FieldType& type) {
          (type.class_name == kObject || type.class_name == "java/lang/Comparable");
 }
 
-/// In a signature, a class follows `<` or `;` only as a type argument.
+/// In a signature, a class follows `<` or `;` only as a type argument. The interfaces of a class are not read.
 bool names_class_as_argument(std::string_view signature) {
   int depth = 0;
   for (std::size_t at = 1; at < signature.size(); ++at) {
     const char before = signature[at - 1];
     depth += before == '<' ? 1 : before == '>' ? -1 : 0;
+    if (depth == 0 && before == ';') break;
     if (depth > 0 && (before == '<' || before == ';') &&
         (signature[at] == 'L' || signature[at] == '['))
       return true;
@@ -47,7 +48,8 @@ class JavaImplier {
     const auto element = std::ranges::find_if(names_.classes, [](const auto& lowered) {
       return lowered.second == models::kLawfulElement.name;
     });
-    if (element == names_.classes.end() || has_type_argument()) return {};
+    if (element == names_.classes.end() || has_type_argument() || world_.elements.are_told_apart())
+      return {};
     std::vector<FieldOf> keys;
     std::ranges::copy_if(implier_.descent().ordered, std::back_inserter(keys), [&](const auto& f) {
       const classfile::Field* declared = declaration_of(f);

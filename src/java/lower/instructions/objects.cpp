@@ -217,6 +217,11 @@ void class_test(Body& b, const Instruction& i) {
                  [of = v.type.of, type = type.of](World& w, const MethodPlace& in) {
                    w.elements.note_test(in, of, type);
                  });
+  if (i.opcode != Opcode::checkcast)
+    b.symbols.note(fmt::format("choice {} {}", v.type.of, type.of),
+                   [of = v.type.of, type = type.of](World& w, const MethodPlace& in) {
+                     w.elements.note_choice(in, of, type);
+                   });
   if (is_above_arrays(type.of) && may_be_array(v.type)) v = b.refs.no_array(v, type.of);
   if (i.opcode == Opcode::checkcast) {
     if (v.type.kind == Type::Kind::null) return b.stack.push(v);

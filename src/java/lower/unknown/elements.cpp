@@ -83,12 +83,21 @@ bool LawfulElements::is_checked_code(const std::string& name) const {
 }
 
 /// Each `equals` and each bridge tests for its own class, and is lowered whether or not an element has that class.
+bool LawfulElements::may_test_element(const MethodPlace& in, const std::string& of) const {
+  return is_on_ && (of == kObject || of == kNaturalOrder) && is_checked_code(in.owner->name) &&
+         (in.method->name == entry_->name ||
+          (in.method->name != "equals" && !in.method->flags.is_bridge()));
+}
+
+void LawfulElements::note_choice(const MethodPlace& in, const std::string& of,
+                                 const std::string& type) {
+  are_told_apart_ |= may_test_element(in, of) && type != kObject && type != kNaturalOrder &&
+                     !models::is_lawful(in.owner->name);
+}
+
 void LawfulElements::note_test(const MethodPlace& in, const std::string& of,
                                const std::string& type) {
-  if (!is_on_ || (of != kObject && of != kNaturalOrder) || !is_checked_code(in.owner->name)) return;
-  if (in.method->name != entry_->name &&
-      (in.method->name == "equals" || in.method->flags.is_bridge()))
-    return;
+  if (!may_test_element(in, of)) return;
   stubs_.may_be_given(type);
   admitted_.insert(type);
 }

@@ -25,6 +25,10 @@ class LawfulElements : Part {
   void note(const MethodPlace& place);
   /// The method casts a value of the type `of` to another type, or tests it with `instanceof`.
   void note_test(const MethodPlace& in, const std::string& of, const std::string& type);
+  /// That test is an `instanceof`.
+  void note_choice(const MethodPlace& in, const std::string& of, const std::string& type);
+  /// Returns whether the checked code may treat the elements of some class apart, without failing on the others.
+  [[nodiscard]] bool are_told_apart() const { return are_told_apart_; }
   /// The method passes an array where the callee may take it for an element.
   void note_array(const MethodPlace& in, classfile::Pc pc) {
     if (is_checked_code(in.owner->name)) passing_arrays_.emplace(in.method, pc);
@@ -39,13 +43,14 @@ class LawfulElements : Part {
 
  private:
   [[nodiscard]] bool is_checked_code(const std::string& name) const;
+  [[nodiscard]] bool may_test_element(const MethodPlace& in, const std::string& of) const;
   void admit_declared(const Klass& k);
   void admit_stored(const assumptions::FieldName& field);
 
   Stubs& stubs_;
   Implementations& implementations_;
   bool is_on_ = false, is_generic_ = false, compares_ = false, are_alone_ = false;
-  bool orders_ = false, stores_arrays_ = false;
+  bool orders_ = false, stores_arrays_ = false, are_told_apart_ = false;
   assumptions::Facts::Calls passing_arrays_{};
   std::set<const classfile::Method*> own_methods_{};
   const classfile::Method* entry_ = nullptr;

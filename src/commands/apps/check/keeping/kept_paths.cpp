@@ -6,11 +6,9 @@
 #include <fmt/format.h>
 
 #include <heapsum/findings/check.hpp>
-#include <heapsum/lower/bookkeeping.hpp>
 #include <heapsum/semantics/invariants.hpp>
 #include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/keeping.hpp>
-#include <heapsum/syntax/reach.hpp>
 
 #include "refusals.hpp"
 
@@ -102,40 +100,6 @@ std::string KeptPaths::uncovered(task::Desk& desk) const {
       nodes > 0 || values.empty() ? fmt::format("of {} node{}", nodes, nodes == 1 ? "" : "s")
                                   : "with " + values,
       is_in_invariant ? "the invariant" : source->entry(), task_.bounds.unwind);
-}
-
-std::optional<Gap> unasserted_write(const programs::Target& target) {
-  const syntax::Program& program = target.program;
-  if (program.keeping.invariants.empty()) return std::nullopt;
-  const std::vector<syntax::MethodId> invariants = syntax::invariant_methods(program);
-  const syntax::MethodId entry = program.entry;
-  std::vector<syntax::ExprId> code = syntax::subexpressions(program, program[entry].body);
-  // A constructor writes a new object, which is part of no structure yet.
-  for (const syntax::MethodId m : syntax::reached_methods(program, program[entry].body))
-    for (const syntax::ExprId e : syntax::subexpressions(program, program[m].body))
-      if (const auto* write = std::get_if<syntax::WriteField>(&program[e].node);
-          write == nullptr || write->variable != "this" ||
-          program[m].role != syntax::Method::Role::constructor)
-        code.push_back(e);
-  const std::set<std::string> written = lower::declared_field_use(program, code).writes;
-  const auto source = target.front_end();
-  for (const syntax::MethodId invariant : invariants) {
-    const auto asserts_it = [&](syntax::ExprId at) {
-      return program[syntax::invariant_call(program, at).target].selector ==
-             program[invariant].selector;
-    };
-    if (std::ranges::any_of(program.keeping.assertions, asserts_it)) continue;
-    for (const std::string& field :
-         lower::declared_field_use(program, syntax::reached_code(program, program[invariant].body))
-             .reads)
-      if (written.contains(field))
-        return Gap{
-            Gap::Kind::missing_input,
-            fmt::format(
-                "it writes {}, which {} reads, and has no object of which that could be asserted",
-                field == "[]" ? "an array" : "the field " + field, source->method_name(invariant))};
-  }
-  return std::nullopt;
 }
 
 }  // namespace heapsum::check

@@ -39,7 +39,4 @@ class KeptPaths {
   bool has_entered_method_ = false;
 };
 
-/// Returns the gap of a method that writes what an invariant reads, and has no object of which that could be asserted.
-std::optional<report::Gap> unasserted_write(const programs::Target& target);
-
 }  // namespace heapsum::check

@@ -17,7 +17,7 @@
 namespace heapsum::check {
 namespace {
 
-constexpr std::uint32_t kMostLevels = 3;
+constexpr std::uint32_t kMostLevels = 3, kMostGivenLevels = 12;
 constexpr Work kWorkOfOtherPasses = 2'000'000, kGrowthOfLevel = 20;
 
 /// The methods return true at once, if they return a boolean or nothing.
@@ -88,7 +88,8 @@ class SmallSearches {
   void run() {
     Work left =
         std::min(task_.settings.budget.max_work.value_or(kWorkOfOtherPasses), kWorkOfOtherPasses);
-    const std::uint32_t most = std::clamp(task_.bounds.k, 1U, kMostLevels);
+    const std::uint32_t most =
+        std::clamp(task_.bounds.k, 1U, given_k() > 0 ? kMostGivenLevels : kMostLevels);
     for (std::uint32_t k = 1; k <= most && left > 0 && !checked_.is_cut_short(); ++k) {
       const CheckedMethod found = searched(k, left);
       left -= std::min(left, found.work);
@@ -115,6 +116,12 @@ class SmallSearches {
   }
 
  private:
+  /// Returns 0 unless the user has given a number.
+  [[nodiscard]] std::uint32_t given_k() const {
+    const std::uint32_t k = task_.settings.limits.k.value_or(0);
+    return task_.settings.is_strategy_free || k == semantics::kUnbounded ? 0 : k;
+  }
+
   /// Runs each counterexample on the real program. Returns false if one does not fail there.
   bool take_defects(const CheckedMethod& found) {
     bool are_real = found.table.unconfirmed().empty();
@@ -165,6 +172,7 @@ class SmallSearches {
       if (!gap.is_accepted && (gap.is_of_search() || gap.kind == unexplored) &&
           (gap.kind != arrays || reads_arrays()))
         open += (open.empty() ? ": " : "; ") + gap.sentence;
+    if (open.empty() && k < given_k()) open = fmt::format(", which is less than --k {}", given_k());
     const std::string why =
         fmt::format("{} cannot be folded, and was checked only with k {}, unwind {}{}", passes_, k,
                     iterations_for(k), open);

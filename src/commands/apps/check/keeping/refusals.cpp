@@ -319,6 +319,9 @@ Refusal refusal_in(const Program& program, const InputHeap& input, std::uint64_t
 
 bool dereferences_null_element(const Program& program, const InputHeap& input,
                                std::uint64_t most_steps) {
+  // The contract of `equals` wants false for null.
+  if (program.entry_called == "equals" && program[program.entry].parameters.size() == 1)
+    return false;
   const Stack stack = stack_at_throw(program, input, most_steps);
   std::optional<LocalSlot> slot;
   for (const explore::Active& active : stack) {

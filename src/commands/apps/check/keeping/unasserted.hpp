@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// Objects whose invariant a method may break, and of which --keeps asserts nothing.
+#pragma once
+
+#include <optional>
+
+#include <heapsum/programs/target.hpp>
+#include <heapsum/report/gap.hpp>
+
+namespace heapsum::check {
+
+/// Returns a gap if the method writes what an invariant reads and has no object to assert it of, or if an array or another object
+/// may carry such an object to or from the caller.
+std::optional<report::Gap> unasserted_objects(const programs::Target& target);
+
+}  // namespace heapsum::check
