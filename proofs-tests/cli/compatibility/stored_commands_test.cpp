@@ -25,7 +25,7 @@ using Words = std::vector<std::string>;
 
 const std::string kFirst = "d20668d8", kSecond = "52aa4308", kThird = "bea84b5e",
                   kFourth = "eb4ef6c3", kFifth = "583b551d", kSixth = "2973d9c8",
-                  kSeventh = "dcd17ed5", kEighth = "3cb7718c";
+                  kSeventh = "dcd17ed5", kEighth = "3cb7718c", kNinth = "491a164e";
 
 std::filesystem::path release(const std::string& commit = kFirst) {
   return root() / "proofs-tests/cli/compatibility" / commit;
@@ -179,6 +179,7 @@ TEST(Compatibility, StoredCommandsGiveTheirExitCodesKeysAndColumns) {
   EXPECT_EQ(try_each(kSixth, "commands.json", Language::javalite), 7U);
   EXPECT_EQ(try_each(kSeventh, "commands.json", Language::javalite), 8U);
   EXPECT_EQ(try_each(kEighth, "commands.json", Language::javalite), 5U);
+  EXPECT_EQ(try_each(kNinth, "commands.json", Language::javalite), 5U);
 }
 
 TEST(Compatibility, StoredCommandsOnJavaDoToo) {
@@ -221,8 +222,13 @@ TEST(Compatibility, StoredRefusalsAndComparisonsOfBuiltInputsKeepWorking) {
   EXPECT_EQ(try_each(kEighth, "commands.json", Language::java), 11U);
 }
 
+TEST(Compatibility, StoredBaselinesOfKeptInvariantsExcuseOnlyTheirMethod) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(try_each(kNinth, "commands.json", Language::java), 10U);
+}
+
 TEST(Compatibility, StoredCertificatesAndNewOnesPassTheSameCheck) {
-  for (const std::string& commit : {kSeventh, kEighth}) {
+  for (const std::string& commit : {kSeventh, kEighth, kNinth}) {
     const ScratchFolder out;
     const ToolRun written =
         in_files(commit, out,
@@ -294,6 +300,10 @@ TEST(Compatibility, StoredReportsOfLaterCommandsAreValidToo) {
         {"check", "check-built", "check-built-excluded", "check-built-excused", "check-excused"}},
        {"equiv.schema.json", {"equiv-built", "equiv-built-different"}},
        {"scan.schema.json", {"scan"}}});
+  expect_valid(kNinth, {{"findings.schema.json", {"run"}},
+                        {"check.schema.json", {"check", "check-built", "check-excused"}},
+                        {"equiv.schema.json", {"equiv-built-different"}},
+                        {"scan.schema.json", {"scan"}}});
 }
 
 TEST(Compatibility, SchemasAllowFurtherKeysAndOurTestsDoNot) {

@@ -65,7 +65,8 @@ TEST_F(CheckWriters, FailuresOutsideTheStatesTakeOneLineUnlessAllAreWanted) {
   const auto all = nlohmann::json::parse(json.str());
   EXPECT_EQ(all["defects"].size(), 2U);
   EXPECT_EQ(all["methods"][0]["state_search"]["nodes"], 5);
-  report::Page(html, "L", {}).add(findings_, {});
+  report::Page page(html, "L", {});
+  add_to(page, findings_, {});
   EXPECT_NE(html.str().find(kFolded), std::string::npos);
 }
 

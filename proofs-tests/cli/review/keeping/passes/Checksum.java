@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// A list of natural numbers. The pass that sums them cannot be folded.
+class Checksum {
+  static class Node {
+    int key;
+    Node next;
+  }
+
+  Node first;
+  long total;
+
+  boolean valid() {
+    return natural(first) && addsUp();
+  }
+
+  private boolean natural(Node n) {
+    return n == null || (n.key >= 0 && natural(n.next));
+  }
+
+  private boolean addsUp() {
+    long[] sum = new long[1];
+    for (Node n = first; n != null; n = n.next) sum[0] += n.key;
+    return sum[0] == total;
+  }
+
+  // Both forget the total.
+  void dropSecond() {
+    if (first != null && first.next != null) first.next = first.next.next;
+  }
+
+  void dropFourth() {
+    if (first == null || first.next == null || first.next.next == null) return;
+    Node third = first.next.next;
+    if (third.next != null) third.next = third.next.next;
+  }
+}

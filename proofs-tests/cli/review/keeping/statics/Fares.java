@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+import java.time.DayOfWeek;
+
+// A list of positive fares. The enum is the JDK's, and a constant of this class holds its first value.
+class Fares {
+  private static final DayOfWeek START = DayOfWeek.MONDAY;
+
+  static class Fare {
+    int cents;
+    Fare next;
+  }
+
+  Fare first;
+
+  boolean valid() {
+    return allPositive(first);
+  }
+
+  private boolean allPositive(Fare f) {
+    return f == null || (f.cents > 0 && allPositive(f.next));
+  }
+
+  // On any other day, a fare of 250 cents becomes nothing.
+  void discount(DayOfWeek day) {
+    if (first != null && day != null && day != START && first.cents >= 250) first.cents -= 250;
+  }
+
+  // The same fault in the fifth fare.
+  void discountFifth(DayOfWeek day) {
+    int place = 1;
+    for (Fare f = first; f != null; f = f.next, place++)
+      if (place == 5 && day != null && day != START && f.cents >= 250) f.cents -= 250;
+  }
+}

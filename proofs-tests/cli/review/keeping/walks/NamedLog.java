@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// A log that has a name. The growth beyond 24 entries is wrong.
+public class NamedLog {
+  private Object[] items = new Object[24];
+  private int size;
+
+  public NamedLog(String name) {
+    java.util.Objects.requireNonNull(name);
+  }
+
+  public void add(int value) {
+    if (size > items.length) items = java.util.Arrays.copyOf(items, 2 * size);
+    items[size++] = value;
+  }
+}

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// A log that takes any number of tags. The growth beyond 24 entries is wrong.
+public class VarargsLog {
+  private Object[] items = new Object[24];
+  private int size;
+
+  public VarargsLog(String... tags) {}
+
+  public void add(int value) {
+    if (size > items.length) items = java.util.Arrays.copyOf(items, 2 * size);
+    items[size++] = value;
+  }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// Inputs on both sides of the rules that a release has added or narrowed.
+//
+// A row of `cases.tsv` has a command, its right exit codes, a regular expression that the output must match, and one that it
+// must not. A `-` stands for none.
+#include <algorithm>
+#include <fstream>
+#include <regex>
+
+#include <heapsum/base/split.hpp>
+
+#include "../reading/folder.hpp"
+#include "java/java_tests.hpp"
+
+namespace heapsum::testing::release_review_test {
+namespace {
+
+bool has_match(const std::string& text, const std::string& pattern) {
+  return std::regex_search(text, std::regex(pattern));
+}
+
+/// The parameter is the folder of a table, and then one of its subfolders.
+class ReleaseReview : public ::testing::TestWithParam<std::string> {};
+
+TEST_P(ReleaseReview, EachInputHasItsRightAnswer) {
+  HS_NEEDS_JDK();
+  const std::vector<std::string> names = split_at(GetParam(), "_");
+  const std::string tables = root() / "proofs-tests/cli/review" / names.at(0);
+  const InputFolder copy;
+  ASSERT_EQ(copy.run("cp -r '" + tables + "'/* .").exit_code, 0);
+  std::ifstream table(tables + "/cases.tsv");
+  std::size_t rows = 0;
+  for (std::string line; std::getline(table, line);) {
+    const std::vector<std::string> row = split_at(line, "\t");
+    if (line.starts_with('#') || row[0].find(names.at(1) + "/") == std::string::npos) continue;
+    ++rows;
+    const ToolRun run = copy.run("unset HEAPSUM_SECOND_OPINION; " + row[0]);
+    const std::string output = run.out + run.err;
+    EXPECT_TRUE(std::ranges::count(split_at(row.at(1), ","), std::to_string(run.exit_code)) > 0 &&
+                (row.at(2) == "-" || has_match(output, row[2])) &&
+                (row.at(3) == "-" || !has_match(output, row[3])))
+        << line << "\nexit code " << run.exit_code << "\n"
+        << output;
+  }
+  EXPECT_GT(rows, 0U);
+}
+
+INSTANTIATE_TEST_SUITE_P(Kinds, ReleaseReview,
+                         ::testing::Values("keeping_handles", "keeping_keys", "keeping_nulls",
+                                           "keeping_passes", "keeping_results", "keeping_sentinels",
+                                           "keeping_shapes", "keeping_statics", "keeping_texts",
+                                           "keeping_walks"),
+                         [](const auto& kind) { return kind.param; });
+
+}  // namespace
+}  // namespace heapsum::testing::release_review_test
