@@ -13,9 +13,48 @@ namespace heapsum::callers {
 namespace {
 
 constexpr std::size_t kMostCalleesOfMove = 200;
+constexpr unsigned kMostCallsToStore = 3;  // through which an instance goes into a field
 
 bool is_of_program(Api& api, const std::string& name) {
   return !name.empty() && !classfile::is_of_the_runtime(name) && api.find(name) != nullptr;
+}
+
+/// Returns what a call of the method may run on the structure or on a subclass.
+std::vector<classfile::MethodPlace> selected(Api& api, const std::string& structure,
+                                             std::string_view name, std::string_view descriptor) {
+  std::set<std::string> receivers{structure};
+  for (const classfile::Klass* k : api.calls().subtypes(structure)) receivers.insert(k->name);
+  std::vector<classfile::MethodPlace> all;
+  for (const std::string& of : receivers)
+    if (const auto m = api.hierarchy().method(of, name, descriptor); m && m->method->code)
+      all.push_back(*m);
+  return all;
+}
+
+/// The operand may be the `this` of a method of the structure, which is this method or a caller.
+bool may_be_instance(Api& api, const analysis::Point& at, std::size_t word,
+                     const std::string& structure, unsigned calls) {
+  const std::vector<analysis::Word>& operands = api.calls().operands(at);
+  if (word >= operands.size()) return false;
+  return std::ranges::any_of(operands[word].defs, [&](analysis::Def def) {
+    if (def == analysis::parameter(0) && !at.in.method->flags.is_static())
+      return are_related(api, at.in.owner->name, structure);
+    if (def == analysis::kUnknownDef || def >= 0 || calls == 0) return false;
+    return std::ranges::any_of(api.calls().calls(*at.in.method), [&](const analysis::Point& call) {
+      return classfile::is_call(call.op()) &&
+             may_be_instance(api, call, static_cast<std::size_t>(-1 - def), structure, calls - 1);
+    });
+  });
+}
+
+/// The field has the type of the structure, or a wider one, such as Object, and the structure stores `this` in it.
+bool may_hold_instance(Api& api, const classfile::Field& f, const std::string& structure) {
+  if (are_related(api, std::string(f.type.class_name), structure)) return true;
+  return f.type.is_reference() &&
+         std::ranges::any_of(api.calls().accesses(f), [&](const analysis::Point& at) {
+           return at.op() == classfile::Opcode::putfield &&
+                  may_be_instance(api, at, 1, structure, kMostCallsToStore);
+         });
 }
 
 /// Follows the instance that each object of some calls belongs to.
@@ -135,19 +174,15 @@ bool reads_owner(Api& api, const std::string& structure, const std::string& meth
                  const std::string& handle) {
   const std::size_t bracket = method.find('(');
   if (bracket == std::string::npos) return false;
-  std::set<std::string> receivers{structure};
-  for (const classfile::Klass* k : api.calls().subtypes(structure)) receivers.insert(k->name);
   std::vector<analysis::Point> points;
-  for (const std::string& of : receivers)
-    if (const auto m =
-            api.hierarchy().method(of, method.substr(0, bracket), method.substr(bracket)))
-      std::ranges::copy(analysis::points_of(*m), std::back_inserter(points));
+  for (const auto& m : selected(api, structure, method.substr(0, bracket), method.substr(bracket)))
+    std::ranges::copy(analysis::points_of(m), std::back_inserter(points));
   const analysis::Effects found =
       effects(api.calls(), points, {analysis::kEvidentCalls, kMostCalleesOfMove}).found;
   return std::ranges::any_of(found.reads, [&](const analysis::FieldAccess& read) {
     const classfile::Field& f = *read.place.field;
     return !f.flags.is_static() && are_related(api, read.place.owner->name, handle) &&
-           are_related(api, std::string(f.type.class_name), structure);
+           may_hold_instance(api, f, structure);
   });
 }
 
