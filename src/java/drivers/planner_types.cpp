@@ -21,9 +21,21 @@ bool is_bridged(const classfile::ClassFile& c, const classfile::Method& inherite
   return own != nullptr && own->flags.is_bridge() && !is_visibility_bridge(c, *own);
 }
 
+/// Returns null for a top-level class.
+const classfile::InnerClass* nesting_of(const classfile::ClassFile& c) {
+  const auto at = std::ranges::find(c.inner_classes, c.name, &classfile::InnerClass::inner);
+  return at == c.inner_classes.end() ? nullptr : &*at;
+}
+
 }  // namespace
 
 std::string Planner::written(const std::string& internal_name) {
+  // A name may have a dollar of its own, so only the class file tells whether the class is nested.
+  const classfile::ClassFile* c = api_.find(internal_name);
+  const classfile::InnerClass* nested = c == nullptr ? nullptr : nesting_of(*c);
+  if (nested != nullptr && nested->outer && nested->name &&
+      nested->outer->size() < internal_name.size())
+    return fmt::format("{}.{}", written(std::string(*nested->outer)), *nested->name);
   const std::string package = package_of(internal_name);
   const std::string simple = internal_name.substr(package.empty() ? 0 : package.size() + 1);
   const bool is_imported =
@@ -31,7 +43,7 @@ std::string Planner::written(const std::string& internal_name) {
       (package == "java/lang" &&
        api_.find(package_.empty() ? simple : package_ + "/" + simple) == nullptr);
   std::string java = is_imported ? simple : classfile::java_name(internal_name);
-  std::ranges::replace(java, '$', '.');
+  if (c == nullptr || nested != nullptr) std::ranges::replace(java, '$', '.');
   return java;
 }
 
