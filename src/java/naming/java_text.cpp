@@ -259,12 +259,22 @@ class JavaText {
     if (java.size() == 1) return prefix(java, e.operand, least);
     put(java).put("(").put(e.operand, Level::any).put(")");
   }
+  /// Lowering takes a 0 or a 1 that stays on the stack over a jump for a boolean.
+  [[nodiscard]] const syntax::Boolean* bit_on_stack(ExprId at) const {
+    const auto* read = as<syntax::Variable>(at);
+    const auto value = read != nullptr && lower::is_stack_variable(read->name)
+                           ? lower::held_by(program_, read->name, at)
+                           : std::nullopt;
+    return value ? as<syntax::Boolean>(*value) : nullptr;
+  }
   void node(ExprId, const If& e, Level least) {
     const auto* yes = as<syntax::Integer>(e.then_branch);
     const auto* no = as<syntax::Integer>(e.else_branch);
     // A boolean, which is an int of bytecode.
-    if (yes != nullptr && no != nullptr && yes->value == 1 && no->value == 0)
+    if (yes != nullptr && no != nullptr && yes->value == 1 && no->value == 0) {
+      if (const auto* bit = bit_on_stack(e.condition)) return void(put(bit->value ? "1" : "0"));
       return void(put(e.condition, least));
+    }
     if (is_value(e.then_branch) && is_value(e.else_branch))
       return bracketed(Level::conditional, least, [&] {
         put(e.condition, Level::either).put(" ? ").put(e.then_branch, Level::conditional);

@@ -2,6 +2,8 @@
 // Recognizes the code that lowering generates for the operand stack, for constants and for class initializers.
 #include <heapsum/lower/origin.hpp>
 
+#include <algorithm>
+
 #include <heapsum/lower/lower.hpp>
 
 namespace heapsum::lower {
@@ -50,14 +52,61 @@ std::vector<char16_t> written_string(const syntax::Program& program, const synta
   return units;
 }
 
+constexpr std::size_t kNear = 2000;  // a stack variable is written shortly before it is read
+
+std::optional<syntax::ExprId> last_assigned(const syntax::Program& program,
+                                            std::string_view variable, syntax::ExprId read) {
+  for (std::size_t i = read.index(); i-- > 0 && read.index() - i < kNear;)
+    if (const auto* e = node_if<syntax::Assign>(program, syntax::ExprId(i));
+        e != nullptr && e->variable == variable)
+      return e->value;
+  return {};
+}
+
 syntax::ExprId behind_stack_variables(const syntax::Program& program, syntax::ExprId at) {
   while (const auto* variable = node_if<syntax::Variable>(program, at)) {
-    const auto value =
-        is_stack_variable(variable->name) ? held_by(program, variable->name, at) : std::nullopt;
+    const auto value = is_stack_variable(variable->name)
+                           ? last_assigned(program, variable->name, at)
+                           : std::nullopt;
     if (!value) break;
     at = *value;
   }
   return at;
+}
+
+/// Each jump repeats a constant or a local variable that it leaves on the stack.
+bool is_same_value(const syntax::Program& program, syntax::ExprId a, syntax::ExprId b) {
+  a = behind_stack_variables(program, a);
+  b = behind_stack_variables(program, b);
+  const auto agree = [&]<typename T, typename M>(M T::*member) {
+    const T *one = node_if<T>(program, a), *other = node_if<T>(program, b);
+    return one != nullptr && other != nullptr && one->*member == other->*member;
+  };
+  return a == b || agree(&syntax::Variable::name) || agree(&syntax::Integer::value) ||
+         agree(&syntax::Boolean::value) ||
+         (agree(&syntax::Invoke::target) &&
+          constant_returned_by(program, *node_if<syntax::Invoke>(program, a)));
+}
+
+/// A jump that leaves a value on the stack: (begin … (variable := value) … (goto label)).
+struct Jump {
+  const syntax::Goto* to;
+  syntax::ExprId value;
+};
+
+std::vector<Jump> jumps_before(const syntax::Program& program, std::string_view variable,
+                               syntax::ExprId read) {
+  std::vector<Jump> all;
+  for (std::size_t i = read.index(); i-- > 0 && read.index() - i < kNear;) {
+    const auto* steps = node_if<syntax::Begin>(program, syntax::ExprId(i));
+    if (steps == nullptr || steps->body.empty()) continue;
+    const auto* to = node_if<syntax::Goto>(program, steps->body.back());
+    for (const syntax::ExprId step : steps->body)
+      if (const auto* e = node_if<syntax::Assign>(program, step);
+          to != nullptr && e != nullptr && e->variable == variable)
+        all.push_back({to, e->value});
+  }
+  return all;
 }
 
 }  // namespace
@@ -68,12 +117,16 @@ bool is_in_model(const syntax::Program& program, syntax::ExprId at) {
 
 std::optional<syntax::ExprId> held_by(const syntax::Program& program, std::string_view variable,
                                       syntax::ExprId read) {
-  constexpr std::size_t kNear = 2000;  // the variable is written shortly before
-  for (std::size_t i = read.index(); i-- > 0 && read.index() - i < kNear;)
-    if (const auto* e = node_if<syntax::Assign>(program, syntax::ExprId(i));
-        e != nullptr && e->variable == variable)
-      return e->value;
-  return {};
+  const auto value = last_assigned(program, variable, read);
+  if (!value || !variable.starts_with("s!")) return value;
+  // The value comes by a jump. Those of the other jumps to its label reach the read as well.
+  const std::vector<Jump> jumps = jumps_before(program, variable, read);
+  const auto last = std::ranges::find(jumps, *value, &Jump::value);
+  const auto differs = [&](const Jump& other) {
+    return other.to->blocks == last->to->blocks && other.to->label == last->to->label &&
+           !is_same_value(program, other.value, *value);
+  };
+  return last != jumps.end() && std::ranges::any_of(jumps, differs) ? std::nullopt : value;
 }
 
 /// The loop begins with `lA := array; lB := lA.length; lC := 0`, on one line and in consecutive slots without names.
