@@ -9,6 +9,7 @@
 #include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/syntax/reach.hpp>
+#include <heapsum/task/clauses.hpp>
 #include <heapsum/task/folding.hpp>
 #include <heapsum/unfold/any_size.hpp>
 
@@ -72,12 +73,30 @@ Result<unfold::TreeProof, unfold::Unproved> attempted(const task::Task& task,
   return unfold::prove_for_any_size(std::move(subject), limits, costs);
 }
 
-report::Induction described(const unfold::TreeProof& proof, const syntax::Program& program,
+/// A method that is generated for a clause has no name in the source.
+unfold::Names names_as_written(const programs::Target& target, const report::FrontEnd& source) {
+  unfold::Names names = task::names_of(source);
+  names.method = [&](syntax::MethodId m) {
+    const std::string name = source.method_name(m);
+    const report::PlaceInSource at = report::describe(source, target.program[m].body);
+    const bool is_of_clause =
+        name.find('$') != std::string::npos &&
+        std::ranges::any_of(target.clauses, [&](const programs::ClausePlace& clause) {
+          return clause.line == at.line && clause.file == at.file;
+        });
+    return is_of_clause ? "a clause of the contract" : name;
+  };
+  return names;
+}
+
+report::Induction described(const unfold::TreeProof& proof, const programs::Target& target,
                             const report::FrontEnd& source) {
+  const syntax::Program& program = target.program;
   report::Induction shown{.shows = report::Induction::Shows::part, .is_on_trees = true};
   for (const unfold::TreeProof::Summary& summary : proof.summaries)
     if (summary.loop)
-      shown.loops.push_back({report::describe(source, *summary.loop), 0, summary.before});
+      shown.loops.push_back(
+          {task::as_written(target, report::describe(source, *summary.loop)), 0, summary.before});
     else
       shown.recursions.push_back({source.method_name(summary.method), summary.before,
                                   "each call gets fewer nodes", summary.after});
@@ -145,20 +164,21 @@ std::optional<verdict::Proved> proof_on_trees(const task::Task& task,
                           fmt::format("{} cannot be folded, which only --invariant unfold allows",
                                       source->method_name(plan.value().other_passes[0]))}};
   subject->plan = plan.value();
-  subject->names = task::names_of(*source);
+  subject->names = names_as_written(task.target, *source);
   const auto proof = attempted(task, *subject);
   verdict::Proved evidence{.by = verdict::Proved::By::trees, .has_given_up = !proof};
   if (!proof) {
     const auto& [kind, reason, where] = proof.error();
     const report::PlaceInSource at =
-        where ? report::describe(*source, *where) : report::PlaceInSource{};
+        where ? task::as_written(task.target, report::describe(*source, *where))
+              : report::PlaceInSource{};
     evidence.induction.open_on_trees = fmt::format(
         "{}{}{}",
         kind == unfold::Unproved::Kind::open ? "no summary was found to exclude that " : "", reason,
         at.line == 0 ? "" : " at " + report::shown(at));
     return evidence;
   }
-  evidence.induction = described(proof.value(), program, *source);
+  evidence.induction = described(proof.value(), task.target, *source);
   add_passes(subject->plan, *source, evidence.induction);
   for (const auto& [at, refusal] : subject->refusals)
     evidence.open.insert(obligation_at({refusal == unfold::Refusal::on_null_argument
