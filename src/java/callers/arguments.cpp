@@ -9,16 +9,57 @@
 #include <heapsum/callers/protocol.hpp>
 #include <heapsum/callers/structures.hpp>
 
+#include "removal.hpp"
+
 namespace heapsum::callers {
 namespace {
 
 constexpr std::size_t kMostCalleesOfMove = 200;
+constexpr unsigned kMostCallsToStore = 3;  // through which an instance goes into a field
 
 bool is_of_program(Api& api, const std::string& name) {
   return !name.empty() && !classfile::is_of_the_runtime(name) && api.find(name) != nullptr;
 }
 
-/// Follows the instance that each object of some calls belongs to.
+/// Returns what a call of the method may run on the structure or on a subclass.
+std::vector<classfile::MethodPlace> selected(Api& api, const std::string& structure,
+                                             std::string_view name, std::string_view descriptor) {
+  std::set<std::string> receivers{structure};
+  for (const classfile::Klass* k : api.calls().subtypes(structure)) receivers.insert(k->name);
+  std::vector<classfile::MethodPlace> all;
+  for (const std::string& of : receivers)
+    if (const auto m = api.hierarchy().method(of, name, descriptor); m && m->method->code)
+      all.push_back(*m);
+  return all;
+}
+
+/// The operand may be the `this` of a method of the structure, which is this method or a caller.
+bool may_be_instance(Api& api, const analysis::Point& at, std::size_t word,
+                     const std::string& structure, unsigned calls) {
+  const std::vector<analysis::Word>& operands = api.calls().operands(at);
+  if (word >= operands.size()) return false;
+  return std::ranges::any_of(operands[word].defs, [&](analysis::Def def) {
+    if (def == analysis::parameter(0) && !at.in.method->flags.is_static())
+      return are_related(api, at.in.owner->name, structure);
+    if (def == analysis::kUnknownDef || def >= 0 || calls == 0) return false;
+    return std::ranges::any_of(api.calls().calls(*at.in.method), [&](const analysis::Point& call) {
+      return classfile::is_call(call.op()) &&
+             may_be_instance(api, call, static_cast<std::size_t>(-1 - def), structure, calls - 1);
+    });
+  });
+}
+
+/// The field has the type of the structure, or a wider one, such as Object, and the structure stores `this` in it.
+bool may_hold_instance(Api& api, const classfile::Field& f, const std::string& structure) {
+  if (are_related(api, std::string(f.type.class_name), structure)) return true;
+  return f.type.is_reference() &&
+         std::ranges::any_of(api.calls().accesses(f), [&](const analysis::Point& at) {
+           return at.op() == classfile::Opcode::putfield &&
+                  may_be_instance(api, at, 1, structure, kMostCallsToStore);
+         });
+}
+
+/// Follows the instance that each object of some calls belongs to, and the nodes that it has given up.
 class Owners {
  public:
   Owners(Api& api, const Calls& calls) : api_(api), calls_(calls) {}
@@ -32,10 +73,46 @@ class Owners {
       if (!admit(n, call.operands[at],
                  std::string(type->parameters.at(at - call.first_argument()).class_name)))
         return false;
-    return true;
+    return !receiver(n) || !type || admit_nodes(call, *type);
   }
 
  private:
+  /// A removed node goes to no method that takes it for linked. Any other call that gets it may link it again.
+  bool admit_nodes(const Call& call, const classfile::MethodDescriptor& type) {
+    const std::set<std::size_t> stale = removed_;
+    for (const Operand& operand : call.operands) forget(operand);
+    std::size_t slot = 1;
+    for (std::size_t at = 0; at < type.parameters.size(); slot += type.parameters[at++].slots()) {
+      const Operand& node = call.operands.at(at + 1);
+      if (node.kind != Operand::Kind::result) continue;
+      const std::string handle = class_of(node.call, std::string(type.parameters[at].class_name));
+      if (!is_from(node.call, call.owner) || !is_handle(api_, call.owner, handle)) continue;
+      const LinkUse use = use_by(call, slot);
+      const bool removes = use.removes && call.outcome != Call::Outcome::throws;
+      if (use.needs_linked && (stale.contains(node.call) || (removes && call.count > 1)) &&
+          !reads_owner(api_, call.owner, call.name + call.descriptor, handle))
+        return false;
+      if (removes) removed_.insert(node.call);
+    }
+    return true;
+  }
+
+  void forget(const Operand& operand) {
+    if (operand.kind == Operand::Kind::result) removed_.erase(operand.call);
+    for (const Operand& part : operand.parts) forget(part);
+  }
+
+  /// Returns what holds of each method that the call may run.
+  [[nodiscard]] LinkUse use_by(const Call& call, std::size_t slot) const {
+    const auto methods = selected(api_, call.owner, call.name, call.descriptor);
+    LinkUse all{!methods.empty(), !methods.empty()};
+    for (const classfile::MethodPlace& m : methods) {
+      const LinkUse one = link_use(api_.calls(), m, slot);
+      all = {all.needs_linked && one.needs_linked, all.removes && one.removes};
+    }
+    return all;
+  }
+
   [[nodiscard]] std::optional<std::size_t> receiver(std::size_t n) const {
     const Call& call = calls_[n];
     if (!call.has_receiver || call.operands.at(0).kind != Operand::Kind::result) return {};
@@ -78,6 +155,7 @@ class Owners {
   Api& api_;
   const Calls& calls_;
   std::vector<std::size_t> owners_{};  // by call: the one that has built the instance
+  std::set<std::size_t> removed_{};    // the calls whose results are such nodes
 };
 
 /// An array or a node would be a part of the new object, and need not be one that its class could have.
@@ -135,19 +213,15 @@ bool reads_owner(Api& api, const std::string& structure, const std::string& meth
                  const std::string& handle) {
   const std::size_t bracket = method.find('(');
   if (bracket == std::string::npos) return false;
-  std::set<std::string> receivers{structure};
-  for (const classfile::Klass* k : api.calls().subtypes(structure)) receivers.insert(k->name);
   std::vector<analysis::Point> points;
-  for (const std::string& of : receivers)
-    if (const auto m =
-            api.hierarchy().method(of, method.substr(0, bracket), method.substr(bracket)))
-      std::ranges::copy(analysis::points_of(*m), std::back_inserter(points));
+  for (const auto& m : selected(api, structure, method.substr(0, bracket), method.substr(bracket)))
+    std::ranges::copy(analysis::points_of(m), std::back_inserter(points));
   const analysis::Effects found =
       effects(api.calls(), points, {analysis::kEvidentCalls, kMostCalleesOfMove}).found;
   return std::ranges::any_of(found.reads, [&](const analysis::FieldAccess& read) {
     const classfile::Field& f = *read.place.field;
     return !f.flags.is_static() && are_related(api, read.place.owner->name, handle) &&
-           are_related(api, std::string(f.type.class_name), structure);
+           may_hold_instance(api, f, structure);
   });
 }
 
