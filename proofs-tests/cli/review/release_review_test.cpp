@@ -49,7 +49,7 @@ INSTANTIATE_TEST_SUITE_P(Kinds, ReleaseReview,
                          ::testing::Values("keeping_handles", "keeping_keys", "keeping_nulls",
                                            "keeping_passes", "keeping_results", "keeping_sentinels",
                                            "keeping_shapes", "keeping_statics", "keeping_texts",
-                                           "keeping_walks"),
+                                           "keeping_walks", "callers_bounds", "callers_handles"),
                          [](const auto& kind) { return kind.param; });
 
 }  // namespace

@@ -45,7 +45,7 @@ class Keeper {
     std::vector<ExprId> steps = throws ? tests_of_emptiness() : std::vector<ExprId>{};
     ExprId value = call_of_entry(program_);
     std::vector<ExprId> rest = at_exit_;
-    if (!rest.empty() && (throws || keeps_.may_excuse_errors || takes_element())) {
+    if (!rest.empty() && (throws || keeps_.may_excuse_errors)) {
       value = add(Try{value, {}, add(Begin{std::exchange(rest, {})})});
       program_.keeping.attempt = value;
     }
@@ -63,14 +63,6 @@ class Keeper {
   ExprId result() { return add(Variable{kResultOfEntry}); }
   ExprId asserted(ExprId condition) {
     return program_.keeping.assertions.emplace_back(add(Assert{condition, Duty::invariant}));
-  }
-
-  /// The error that a null element causes is excused in Java.
-  [[nodiscard]] bool takes_element() const {
-    return program_.is_from_class_files() &&
-           std::ranges::any_of(entry_.parameters, [](const Parameter& p) {
-             return p.type.name == "Object" || p.type.name == "Comparable";
-           });
   }
 
   template <typename Test>

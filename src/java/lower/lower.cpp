@@ -164,12 +164,15 @@ void limit_input_classes(World& world, const Wish& wish) {
                      ends_lowering);
 }
 
-/// javac stores the outer object of an inner one in a field this$0, or this$1 one level deeper.
-std::optional<syntax::Keeps> with_outer_fields(std::optional<syntax::Keeps> keeps,
-                                               const JavaNames& names) {
+/// javac stores the outer object of an inner one in a field this$0, or this$1 one level deeper. The error that a null
+/// element causes is excused.
+std::optional<syntax::Keeps> for_java(std::optional<syntax::Keeps> keeps, const JavaNames& names) {
   if (!keeps) return keeps;
   for (const auto& [lowered, field] : names.fields)
     if (field.name.starts_with("this$")) keeps->outer_fields.insert(lowered);
+  const std::string parameters = names.entry_descriptor.substr(0, names.entry_descriptor.find(')'));
+  for (const char* element : {"Ljava/lang/Object;", "Ljava/lang/Comparable;"})
+    keeps->may_excuse_errors |= parameters.find(element) != std::string::npos;
   return keeps;
 }
 
@@ -282,7 +285,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   if (auto wrong = add_implied({world, start, names, entry.value()}, program, assumed))
     return Failure{*std::move(wrong)};
   if (const auto wrong =
-          syntax::assume_all(program, assumed, start.unfit, with_outer_fields(start.keeps, names)))
+          syntax::assume_all(program, assumed, start.unfit, for_java(start.keeps, names)))
     return Failure{refused(*wrong)};
   world.entry.start_fresh(program);
   program.entry_called = parts(start.entry).method;

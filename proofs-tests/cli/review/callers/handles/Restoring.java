@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// A removed node may be put back. That fails if the list is empty.
+public class Restoring {
+  public static final class Node {
+    private Node prev, next;
+    private int value;
+
+    private Node() {}
+
+    public int value() {
+      return value;
+    }
+  }
+
+  private Node head, tail;
+
+  public Node add(int value) {
+    Node n = new Node();
+    n.value = value;
+    n.prev = tail;
+    if (tail == null) head = n;
+    else tail.next = n;
+    return tail = n;
+  }
+
+  public void remove(Node n) {
+    if (n == head) head = n.next;
+    else n.prev.next = n.next;
+    if (n == tail) tail = n.prev;
+    else n.next.prev = n.prev;
+    n.prev = n.next = null;
+  }
+
+  public void restore(Node n) {
+    if (n == head || n.prev != null) return;
+    n.prev = tail;
+    tail.next = n;
+    tail = n;
+  }
+}
