@@ -17,8 +17,12 @@ struct Character {
 /// Returns nothing if the text is empty or does not begin with well-formed UTF-8.
 std::optional<Character> first_character(std::string_view text);
 
-/// What stands for a byte that is part of no character.
+/// What stands for bytes that are no character.
 inline constexpr std::string_view kReplacement = "\xEF\xBF\xBD";
+
+/// Requires that the text begins with no character. Returns how many bytes one replacement stands for: all that could begin a
+/// character, and at least one.
+std::size_t replaced_bytes(std::string_view text);
 
 void append_utf8(char32_t code, std::string& to);
 

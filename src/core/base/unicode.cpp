@@ -45,6 +45,14 @@ std::optional<Character> first_character(std::string_view text) {
   return Character{static_cast<char32_t>(code), static_cast<std::size_t>(bytes)};
 }
 
+std::size_t replaced_bytes(std::string_view text) {
+  for (std::size_t bytes = std::min<std::size_t>(text.size(), 3); bytes > 1; --bytes)
+    if (const auto whole = first_character(std::string(text.substr(0, bytes)) + "\x80\x80");
+        whole && whole->bytes > bytes)
+      return bytes;
+  return 1;
+}
+
 void append_utf8(char32_t code, std::string& to) {
   std::array<utf8proc_uint8_t, 4> bytes{};
   to.append(bytes.begin(), bytes.begin() + utf8proc_encode_char(static_cast<utf8proc_int32_t>(code),

@@ -126,7 +126,7 @@ std::vector<Active> calls_at_error(const syntax::Program& program,
     const semantics::Outcome& o = c.outcome();
     if (!semantics::is_error(o.kind))
       all.clear();
-    else if (!program.throwable)
+    else if (!program.throwable && (all.empty() || all.front().at != o.where))
       all = active(program, c, o.where);
   };
   run(program, input, most_steps, {plain(note), plain(ended)});

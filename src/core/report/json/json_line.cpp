@@ -51,7 +51,7 @@ void append_escaped(unsigned char c, std::string& to) {
     } else {
       const auto wide = first_character(text.substr(at));
       to += wide ? text.substr(at, wide->bytes) : kReplacement;
-      at += wide ? wide->bytes : 1;
+      at += wide ? wide->bytes : replaced_bytes(text.substr(at));
     }
   }
   to += '"';

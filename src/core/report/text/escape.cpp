@@ -21,7 +21,7 @@ std::string printable(std::string_view text) {
     const bool is_kept =
         c && (c->bytes > 1 || !is_control(text[0])) && c->code != 0xFFFE && c->code != 0xFFFF;
     result += is_kept ? text.substr(0, c->bytes) : kReplacement;
-    text.remove_prefix(c ? c->bytes : 1);
+    text.remove_prefix(c ? c->bytes : replaced_bytes(text));
   }
   return result;
 }
