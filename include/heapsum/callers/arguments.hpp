@@ -25,7 +25,7 @@ bool is_handle(Api& api, const std::string& structure, const std::string& type);
 bool reads_owner(Api& api, const std::string& structure, const std::string& method,
                  const std::string& handle);
 
-/// Returns the index of the first call that gets the handle of another instance or a removed node, and is not written for that.
+/// Returns the index of the first call that gives an instance the handle of another, and does not read its owner.
 std::optional<std::size_t> foreign_handle_in(Api& api, const Calls& calls);
 
 /// Leaves only the open constructors and factories, without those of handles and those that take arrays or nodes.

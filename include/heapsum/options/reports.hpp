@@ -46,13 +46,6 @@ std::optional<Kind> take_main_format(std::vector<Report<Kind>>& reports,
   return format;
 }
 
-template <typename Kind>
-void check_one_for_each_file(const std::vector<Report<Kind>>& all) {
-  for (const Report<Kind>& one : all)
-    if (std::ranges::count(all, one.file, &Report<Kind>::file) > 1)
-      throw CLI::ValidationError(fmt::format("--report: two reports go to {}", one.file));
-}
-
 /// Adds --report alone. `take` gets all its values.
 template <typename Kind, typename Take>
 void add_report(CLI::App& command, const std::map<std::string, Kind>& kinds, Take take,
@@ -95,10 +88,6 @@ void add_reports(CLI::App& command, Options& into, const std::map<std::string, K
   add_report(command, kinds, [&into, format](std::vector<Report<Kind>> reports) {
     const auto given = format->empty() ? std::optional<Kind>() : std::optional(into.format);
     into.format = take_main_format(reports, given).value_or(into.format);
-    if (std::ranges::count(reports, into.output, &Report<Kind>::file) > 0)
-      throw CLI::ValidationError(
-          fmt::format("--report: the result goes to {} already", into.output));
-    check_one_for_each_file(reports);
     into.reports = std::move(reports);
   });
   watch_extension(command, kinds);

@@ -20,8 +20,6 @@ struct Descent {
   std::set<FieldOf> links{};  // a variable gets such a field of its own earlier value
   std::set<FieldOf> roots{};  // other fields, from which such a variable starts
   bool starts_at_receiver = false;
-  bool has_back_link =
-      false;  // one of several links is compared with a node that the invariant has come to
   /// A field that holds a sentinel: such a variable is compared with it, and only constructors and initializers write it.
   std::optional<FieldOf> end{};
   std::set<FieldOf> reads{};    // all that the invariants read

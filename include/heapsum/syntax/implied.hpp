@@ -20,9 +20,9 @@ enum class Implied : std::uint8_t {
 };
 
 inline constexpr const char* kNoTree =
-    "--assume-tree: the invariant descends no links from a field of its object, or also walks back";
+    "--assume-tree: the invariant descends no links from a field of its object";
 inline constexpr const char* kHintForNoTree =
-    "the option is for a recursion or a loop that goes only from a node to its children";
+    "the option is for a recursion or a loop that goes from a node to its children";
 
 /// Takes "m" or "C.m". Returns nothing for any other method.
 std::optional<Implied> implied_by(std::string_view method);

@@ -129,7 +129,7 @@ TEST(NeedlessOptions, TwoReportsForOneFileAreRefused) {
   const ScratchFolder folder;
   const std::string file = folder.path("report");
   expect_refused({"check", kContains, "--report", "sarif=" + file}, {"--report", "json=" + file},
-                 "--report: two reports go to " + file);
+                 "two outputs go to " + file);
 }
 
 }  // namespace

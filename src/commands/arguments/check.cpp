@@ -48,7 +48,6 @@ std::vector<ReportWish> wishes(const CLI::App& check, const CheckFlags& flags) {
     all.insert(all.begin(), {given.value_or(flags.format), flags.output});
   else if (!flags.output.empty())
     refuse_as_needless("--output", "with -q there is nothing to write to it");
-  check_one_for_each_file(all);
   return all;
 }
 

@@ -39,7 +39,6 @@ void add_scan_reports(CLI::App& command, Scan& into) {
   add_report(command, kScanFormats, [&into, format](std::vector<Report<ScanFormat>> reports) {
     const auto given = format->empty() ? std::optional<ScanFormat>() : std::optional(into.format);
     into.format = take_main_format(reports, given).value_or(into.format);
-    check_one_for_each_file(reports);
     into.reports = std::move(reports);
   });
 }

@@ -5,10 +5,12 @@
 #include <exception>
 #include <functional>
 #include <new>
+#include <set>
 
 #include <fmt/format.h>
 
 #include <heapsum/base/files.hpp>
+#include <heapsum/base/text_file.hpp>
 #include <heapsum/cli/command.hpp>
 
 #include <heapsum/cli/allocator.hpp>
@@ -33,6 +35,15 @@ int run_invocation(const Invocation& invocation, const Tool& tool, cluster::Link
   const int code = run_job(invocation, link);
   if (invocation.job.stats && tool.print_stats) tool.print_stats();
   return code != kDone || Output("").finish() ? code : kUsage;
+}
+
+/// Returns a file that two outputs name, of which one would be lost; empty if there is none. A device takes both.
+std::string named_twice(const std::vector<std::string>& files) {
+  std::set<std::string> seen;
+  for (const std::string& file : files)
+    if (!file.empty() && !file.starts_with("/dev/") && !seen.insert(file_key(file)).second)
+      return file;
+  return {};
 }
 
 /// 0: there is none.
@@ -92,6 +103,10 @@ Invocation read_invocation(int argc, char** argv, const Tool& tool) {
   const options::Parsed parsed = options::read(argc, argv, offers, tool.about);
   if (!parsed.command) return {ended_command(parsed.is_mistake)};
   const CommandPtr& command = commands[*parsed.command];
+  if (const std::string file = named_twice(command->demands().files); !file.empty()) {
+    fmt::print(stderr, "heapsum: error: two outputs go to {}\n", file);
+    return {ended_command(true)};
+  }
   command->set_color(parsed.color);
   return {command, parsed.color, parsed.job};
 }

@@ -114,19 +114,20 @@ std::vector<Active> calls_at_error(const syntax::Program& program,
                                    const semantics::InputHeap& input, std::uint64_t most_steps) {
   std::vector<Active> all;
   bool was_thrown = false;
+  std::optional<syntax::ExprId> last;
   const auto note = [&](const semantics::Config& c) {
     const auto* thrown = std::get_if<semantics::Thrown>(&c.control);
-    // What goes on after a `finally` was thrown before.
-    const bool is_new =
-        thrown != nullptr && !was_thrown && (all.empty() || all.front().at != thrown->at);
-    if (is_new) all = active(program, c, thrown->at);
+    // What goes on after a `finally` was thrown before. It may have left a library since, and taken the place of the call.
+    if (thrown != nullptr && !was_thrown && last != thrown->at)
+      all = active(program, c, thrown->at);
+    if (thrown != nullptr) last = thrown->at;
     was_thrown = thrown != nullptr;
   };
   const auto ended = [&](const semantics::Config& c) {
     const semantics::Outcome& o = c.outcome();
     if (!semantics::is_error(o.kind))
       all.clear();
-    else if (!program.throwable && (all.empty() || all.front().at != o.where))
+    else if (!program.throwable)
       all = active(program, c, o.where);
   };
   run(program, input, most_steps, {plain(note), plain(ended)});

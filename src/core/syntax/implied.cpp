@@ -206,8 +206,7 @@ Implier::Names Implier::add_walks(const Walk& walk) {
 }
 
 Implier::Names Implier::add_tree() {
-  // Along a link and its back link, only a single node would be a tree.
-  if (descent_.links.empty() || descent_.has_back_link) return {};
+  if (descent_.links.empty()) return {};
   return add_walks({Implied::tree,
                     "a tree along " + listed({descent_.links.begin(), descent_.links.end()}),
                     "true", "false"});

@@ -9,8 +9,6 @@
 #include <heapsum/callers/protocol.hpp>
 #include <heapsum/callers/structures.hpp>
 
-#include "removal.hpp"
-
 namespace heapsum::callers {
 namespace {
 
@@ -59,7 +57,7 @@ bool may_hold_instance(Api& api, const classfile::Field& f, const std::string& s
          });
 }
 
-/// Follows the instance that each object of some calls belongs to, and the nodes that it has given up.
+/// Follows the instance that each object of some calls belongs to.
 class Owners {
  public:
   Owners(Api& api, const Calls& calls) : api_(api), calls_(calls) {}
@@ -73,46 +71,10 @@ class Owners {
       if (!admit(n, call.operands[at],
                  std::string(type->parameters.at(at - call.first_argument()).class_name)))
         return false;
-    return !receiver(n) || !type || admit_nodes(call, *type);
-  }
-
- private:
-  /// A removed node goes to no method that takes it for linked. Any other call that gets it may link it again.
-  bool admit_nodes(const Call& call, const classfile::MethodDescriptor& type) {
-    const std::set<std::size_t> stale = removed_;
-    for (const Operand& operand : call.operands) forget(operand);
-    std::size_t slot = 1;
-    for (std::size_t at = 0; at < type.parameters.size(); slot += type.parameters[at++].slots()) {
-      const Operand& node = call.operands.at(at + 1);
-      if (node.kind != Operand::Kind::result) continue;
-      const std::string handle = class_of(node.call, std::string(type.parameters[at].class_name));
-      if (!is_from(node.call, call.owner) || !is_handle(api_, call.owner, handle)) continue;
-      const LinkUse use = use_by(call, slot);
-      const bool removes = use.removes && call.outcome != Call::Outcome::throws;
-      if (use.needs_linked && (stale.contains(node.call) || (removes && call.count > 1)) &&
-          !reads_owner(api_, call.owner, call.name + call.descriptor, handle))
-        return false;
-      if (removes) removed_.insert(node.call);
-    }
     return true;
   }
 
-  void forget(const Operand& operand) {
-    if (operand.kind == Operand::Kind::result) removed_.erase(operand.call);
-    for (const Operand& part : operand.parts) forget(part);
-  }
-
-  /// Returns what holds of each method that the call may run.
-  [[nodiscard]] LinkUse use_by(const Call& call, std::size_t slot) const {
-    const auto methods = selected(api_, call.owner, call.name, call.descriptor);
-    LinkUse all{!methods.empty(), !methods.empty()};
-    for (const classfile::MethodPlace& m : methods) {
-      const LinkUse one = link_use(api_.calls(), m, slot);
-      all = {all.needs_linked && one.needs_linked, all.removes && one.removes};
-    }
-    return all;
-  }
-
+ private:
   [[nodiscard]] std::optional<std::size_t> receiver(std::size_t n) const {
     const Call& call = calls_[n];
     if (!call.has_receiver || call.operands.at(0).kind != Operand::Kind::result) return {};
@@ -155,7 +117,6 @@ class Owners {
   Api& api_;
   const Calls& calls_;
   std::vector<std::size_t> owners_{};  // by call: the one that has built the instance
-  std::set<std::size_t> removed_{};    // the calls whose results are such nodes
 };
 
 /// An array or a node would be a part of the new object, and need not be one that its class could have.

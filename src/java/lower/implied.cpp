@@ -48,8 +48,7 @@ class JavaImplier {
     const auto element = std::ranges::find_if(names_.classes, [](const auto& lowered) {
       return lowered.second == models::kLawfulElement.name;
     });
-    if (element == names_.classes.end() || has_type_argument() || world_.elements.are_told_apart())
-      return {};
+    if (element == names_.classes.end() || has_type_argument() || has_other_keys()) return {};
     std::vector<FieldOf> keys;
     std::ranges::copy_if(implier_.descent().ordered, std::back_inserter(keys), [&](const auto& f) {
       const classfile::Field* declared = declaration_of(f);
@@ -94,6 +93,24 @@ class JavaImplier {
     if (k == nullptr || k->file == nullptr) return nullptr;
     const auto at = std::ranges::find(k->file->fields, java->second.name, &classfile::Field::name);
     return at == k->file->fields.end() ? nullptr : &*at;
+  }
+
+  /// The code may treat some keys apart if it tests their class, or if it has a comparable class beside the structure's own.
+  [[nodiscard]] bool has_other_keys() const {
+    std::set<std::string> own{names_.entry_owner};
+    for (const FieldOf& link : implier_.descent().links)
+      if (const auto java = names_.fields.find(implier_.name_of(link)); java != names_.fields.end())
+        own.insert(java->second.owner);
+    const auto is_key = [&](const auto& lowered) {
+      const std::string& name = lowered.second;
+      if (own.contains(name) || classfile::is_of_the_runtime(name) || models::is_lawful(name))
+        return false;
+      const Klass& k = world_.hierarchy.find(name);
+      return k.file != nullptr && !k.is_made() && !k.is_abstract() &&
+             world_.hierarchy.is_below(name, "java/lang/Comparable") &&
+             !world_.hierarchy.is_below(name, "java/lang/Enum");
+    };
+    return world_.elements.are_told_apart() || std::ranges::any_of(names_.classes, is_key);
   }
 
   /// With `Node<String> root` or `extends Tree<String>`, the keys are no elements.

@@ -23,6 +23,7 @@
 #include "java/failures.hpp"
 #include "java/second_opinion.hpp"
 #include "keeping/other_passes.hpp"
+#include "keeping/tree_shape.hpp"
 #include "keeping/unasserted.hpp"
 #include "ledger.hpp"
 #include "obligations.hpp"
@@ -187,6 +188,7 @@ class MethodRun {
   }
 
   void add_gaps_of_program() {
+    if (auto gap = doubt_of_tree_shape(task_)) searched_.gaps.push_back(*std::move(gap));
     if (auto gap = unasserted_objects(task_.target)) searched_.gaps.push_back(*std::move(gap));
     const std::vector<std::string> lasting = programs::gaps_beside_stubs(task_.target);
     const std::vector<std::string> unread = statics_of_doomed(task_);

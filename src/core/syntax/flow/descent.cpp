@@ -38,7 +38,6 @@ class ReferenceFlow {
     for (const MethodId m : invariants)
       found_.starts_at_receiver |= leads_to_cursor(variable(m, LocalSlot(0U)));
     keep_links_of_holders(invariants);
-    found_.has_back_link = found_.links.size() > 1 && compares_link_with_node(cursors);
     for (const FieldOf& f : found_.reads)
       if (!found_.end && is_of_holder(f, invariants) && !found_.roots.contains(f) &&
           !is_of_link_owner(f) && is_compared(store_of(f), cursors) && is_fixed(f))
@@ -103,32 +102,7 @@ class ReferenceFlow {
   [[nodiscard]] bool is_compared(const Store& field, const std::set<Store>& cursors) const {
     const std::set<Store> copies = reached_from(field);
     return std::ranges::any_of(comparisons_, [&](const auto& pair) {
-      return copies.contains(pair.first.store) && cursors.contains(pair.second.store);
-    });
-  }
-
-  [[nodiscard]] bool is_along_links(const std::set<FieldOf>& through) const {
-    return !through.empty() && std::ranges::includes(found_.links, through);
-  }
-
-  /// The value is read through links alone, in place or by a getter.
-  [[nodiscard]] bool is_of_link(const Value& value) const {
-    if (!value.through.empty() || std::get<Kind>(value.store) != Kind::result)
-      return is_along_links(value.through);
-    return std::ranges::any_of(edges_, [&](const auto& from) {
-      return std::ranges::any_of(from.second, [&](const Value& to) {
-        return to.store == value.store && is_along_links(to.through);
-      });
-    });
-  }
-
-  [[nodiscard]] bool compares_link_with_node(const std::set<Store>& cursors) const {
-    std::set<Store> nodes;
-    for (const Store& cursor : cursors) nodes.merge(reached_from(cursor));
-    return std::ranges::any_of(comparisons_, [&](const auto& pair) {
-      const auto& [link, node] = pair;
-      return node.through.empty() && std::get<Kind>(node.store) == Kind::variable &&
-             nodes.contains(node.store) && is_of_link(link);
+      return copies.contains(pair.first) && cursors.contains(pair.second);
     });
   }
 
@@ -249,14 +223,14 @@ class ReferenceFlow {
 
   void note_comparison(const Values& left, const Values& right) {
     for (const Value& a : left)
-      for (const Value& b : right) comparisons_.insert({{a, b}, {b, a}});
+      for (const Value& b : right) comparisons_.insert({{a.store, b.store}, {b.store, a.store}});
   }
 
   const Program& program_;
   const std::set<MethodId>& foreign_;
   std::set<MethodId> visited_;
   std::map<Store, Values> edges_;
-  std::set<std::pair<Value, Value>> comparisons_;
+  std::set<std::pair<Store, Store>> comparisons_;
   Descent found_;
 };
 

@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include "generics/bounds.hpp"
-
 namespace heapsum::lower {
 
 namespace {
@@ -51,12 +49,7 @@ Generic TypeArguments::result(const Generic& on, const std::vector<Generic>& giv
                               const classfile::MethodRef& ref) const {
   if (!is_followed()) return {};
   const auto place = method_.hierarchy.method(ref);
-  if (!place) return {};
-  // A value of a type variable has the method from one of its bounds, and with the type arguments of that.
-  for (const GenericType& bound : bounds_of(method_.hierarchy, on, method_.job.place))
-    if (method_.hierarchy.is_below(bound.name, place->owner->name))
-      return method_.generics.result(std::make_shared<const GenericType>(bound), given, *place);
-  return method_.generics.result(on, given, *place);
+  return place ? method_.generics.result(on, given, *place) : nullptr;
 }
 
 Generic TypeArguments::of(const Value& v) const {

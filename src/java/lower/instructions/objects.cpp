@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Fields, new objects, casts and tests of classes.
-#include <algorithm>
-
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "contracts/by_contract.hpp"
-#include "generics/bounds.hpp"
 #include "instructions.hpp"
 
 namespace heapsum::lower {
@@ -182,35 +178,6 @@ Value promised(Body& b, const Value& v, const Type& type) {
   return any;
 }
 
-/// Only the classes that are known can be inputs. If none has all the bounds, a promise of them may leave no input but null.
-void doubt_bounds(World& w, const std::vector<std::string>& bounds) {
-  const auto has_all = [&](const std::string& name) {
-    const Klass& k = w.hierarchy.find(name);
-    return k.file != nullptr && !k.is_abstract() && !k.is_made() &&
-           std::ranges::all_of(
-               bounds, [&](const std::string& bound) { return w.hierarchy.is_below(name, bound); });
-  };
-  if (std::ranges::any_of(w.classes.own_subtypes(bounds.back()), has_all)) return;
-  std::vector<std::string> names;
-  names.reserve(bounds.size());
-  for (const std::string& bound : bounds) names.push_back(classfile::java_name(bound));
-  w.remarks.doubts.insert(
-      fmt::format("no class of the program is a {}, so inputs of that type may be missing",
-                  fmt::join(names, " & ")));
-}
-
-/// The value is of a type variable, and a bound after the first promises the type.
-bool promise_by_further_bound(Body& b, const Value& v, const std::string& type) {
-  std::vector<std::string> bounds;
-  for (const GenericType& bound : bounds_of(b.hierarchy, v.generic, b.method.job.place))
-    bounds.push_back(bound.name);
-  const auto promises = [&](const std::string& bound) { return b.hierarchy.is_below(bound, type); };
-  if (bounds.size() < 2 || std::ranges::none_of(bounds, promises)) return false;
-  b.symbols.note(fmt::format("bounds {}", fmt::join(bounds, " ")),
-                 [bounds](World& w, const MethodPlace&) { doubt_bounds(w, bounds); });
-  return true;
-}
-
 /// An input may have the type that the user's code tests for.
 void note_tested(Body& b, const Instruction& i, const std::string& type) {
   b.symbols.may_be_given(type);
@@ -260,8 +227,7 @@ void class_test(Body& b, const Instruction& i) {
     if (v.type.kind == Type::Kind::null) return b.stack.push(v);
     const bool is_tested = !b.hierarchy.is_below(v.type.of, type.of);
     const bool is_promised =
-        is_tested && (b.types.promises(v, type.of) || models::is_lawful(type.of) ||
-                      promise_by_further_bound(b, v, type.of));
+        is_tested && (b.types.promises(v, type.of) || models::is_lawful(type.of));
     const Generic known = is_tested && !is_promised ? nullptr : v.generic;
     v = b.refs.constant_for(b.expr.coerced(is_promised ? promised(b, v, type) : v, type));
     v.generic = known;

@@ -33,8 +33,12 @@ std::string with_properties(std::string text, const pugi::xml_node& project) {
          at += value.size())
       text.replace(at, reference.size(), value);
   };
-  for (const pugi::xml_node& property : project.child("properties").children())
-    if (text.find("${") != std::string::npos) replace(property.name(), trimmed_text_of(property));
+  constexpr int kLongestChain = 4;  // of properties that name each other
+  constexpr std::size_t kLongestPath = 4096;
+  for (int n = 0; n < kLongestChain && text.find("${") != std::string::npos; ++n)
+    for (const pugi::xpath_node& property : project.select_nodes("properties/*"))
+      if (text.size() < kLongestPath)
+        replace(property.node().name(), trimmed_text_of(property.node()));
   for (const char* here : {"basedir", "project.basedir"}) replace(here, ".");
   return text;
 }

@@ -59,9 +59,6 @@ task::Unfolded with_whole_invariants(const task::Task& task) {
   return whole;
 }
 
-/// A loop over all nodes of a binary tree of so many levels ends, also after an insertion.
-std::uint32_t iterations_for(std::uint32_t levels) { return (1U << levels) + 1; }
-
 class SmallSearches {
  public:
   SmallSearches(const task::Task& task, const Java& java, Beyond beyond, task::Reporter& reporter,
@@ -116,6 +113,12 @@ class SmallSearches {
   }
 
  private:
+  /// A loop over all nodes of a binary tree of so many levels ends, also after an insertion. So does what --unwind admits.
+  [[nodiscard]] std::uint32_t iterations_for(std::uint32_t levels) const {
+    const std::uint32_t given = task_.settings.limits.unwind.value_or(0);
+    return std::max((1U << levels) + 1, task_.settings.is_strategy_free ? 0 : given);
+  }
+
   /// Returns 0 unless the user has given a number.
   [[nodiscard]] std::uint32_t given_k() const {
     const std::uint32_t k = task_.settings.limits.k.value_or(0);

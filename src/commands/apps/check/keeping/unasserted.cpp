@@ -12,85 +12,85 @@
 namespace heapsum::check {
 namespace {
 
-/// The other objects of one class that the entry and its caller may share.
-class Carriers {
+/// How the entry may come by objects of one class beside its receiver, its arguments and its result.
+class OtherObjects {
  public:
-  Carriers(const syntax::Program& program, syntax::ClassId of) : program_(program), of_(of) {}
-
-  /// An argument has such an object in a field or an element of that type.
-  [[nodiscard]] bool are_given() const {
-    return std::ranges::any_of(program_[program_.entry].parameters, [&](const auto& p) {
-      return is_carrier(p.type.resolved) && holds(p.type.resolved.of, By::own_type);
-    });
+  OtherObjects(const report::FrontEnd& source, syntax::ClassId of)
+      : source_(source), program_(source.program()), of_(of) {
+    std::set<syntax::MethodId> methods =
+        syntax::reached_methods(program_, program_[program_.entry].body);
+    methods.insert(program_.entry);
+    for (const syntax::MethodId m : methods)
+      if (program_[m].role != syntax::Method::Role::wrapper)
+        for (const syntax::ExprId e : syntax::subexpressions(program_, program_[m].body))
+          note(program_[e], program_[m]);
   }
 
-  /// The code allocates such an object, and the result or an argument can hold it.
-  [[nodiscard]] bool are_handed_out(const std::vector<syntax::ExprId>& code) const {
-    const syntax::Method& entry = program_[program_.entry];
-    const syntax::Type result = entry.result.resolved;
-    std::set<syntax::ClassId> made;
-    for (const syntax::ExprId e : code)
-      if (std::holds_alternative<syntax::New>(program_[e].node) ||
-          std::holds_alternative<syntax::NewArray>(program_[e].node))
-        made.insert(program_[e].type.of);
-    if (std::ranges::none_of(made, [&](syntax::ClassId c) { return is_checked(c); }) ||
-        (is_object(result) && is_checked(result.of)))
-      return false;
-    const auto can_hold = [&](syntax::Type type) {
-      return is_carrier(type) && holds(type.of, By::any_type);
-    };
-    const auto is_holder = [&](syntax::ClassId c) {
-      return !is_checked(c) && holds(c, By::own_type);
-    };
-    return can_hold(result) ||
-           (is_object(result) && is_above(result.of) && std::ranges::any_of(made, is_holder)) ||
-           std::ranges::any_of(entry.parameters,
-                               [&](const auto& p) { return can_hold(p.type.resolved); });
+  /// It takes one out of a field, an array or a value of another type.
+  [[nodiscard]] bool are_found() const { return are_found_; }
+  /// It allocates one, and lets one go where others can find it.
+  [[nodiscard]] bool are_handed_out() const { return are_made_ && are_stored_; }
+
+  /// An invariant that follows fields of its own class covers those objects itself.
+  [[nodiscard]] bool are_nodes_of(const std::vector<syntax::ExprId>& invariant) const {
+    return std::ranges::any_of(invariant, [&](syntax::ExprId e) { return reads_one(program_[e]); });
   }
 
  private:
-  enum class By : std::uint8_t { own_type, any_type };
-
-  static bool is_object(syntax::Type type) { return type.kind == syntax::Type::Kind::object; }
-  [[nodiscard]] bool is_checked(syntax::ClassId c) const {
-    return syntax::is_subclass(program_, c, of_);
-  }
-  [[nodiscard]] bool is_above(syntax::ClassId c) const {
-    return syntax::is_subclass(program_, of_, c);
-  }
-  /// An element of a generic class is none.
-  [[nodiscard]] bool is_carrier(syntax::Type type) const {
-    return is_object(type) && !is_checked(type.of) && !is_above(type.of) &&
-           program_[type.of].name != "Comparable";
+  [[nodiscard]] bool is_one(syntax::Type type) const {
+    return type.kind == syntax::Type::Kind::object && syntax::is_subclass(program_, type.of, of_);
   }
 
   /// The outer object of an inner one has an assertion of its own.
-  [[nodiscard]] std::vector<syntax::Type> parts_of(syntax::ClassId c) const {
-    if (syntax::is_array(program_, c)) return {syntax::element_type(program_, c)};
-    std::vector<syntax::Type> all;
-    for (const syntax::ClassId below : program_[c].concrete)
-      for (const syntax::Field& f : program_[below].fields)
-        if (!f.is_gap() && !f.is_ghost && !f.name.starts_with("this"))
-          all.push_back(f.type.resolved);
-    return all;
+  [[nodiscard]] bool is_plain(syntax::ClassId holder, syntax::FieldSlot slot) const {
+    const syntax::Field& f = syntax::field(program_, holder, slot);
+    return !f.is_ghost && !source_.declared_name(program_[holder], f).starts_with("this$");
   }
 
-  [[nodiscard]] bool holds(syntax::ClassId first, By by) const {
-    std::set seen{first};
-    for (std::vector open{first}; !open.empty();) {
-      const std::vector<syntax::Type> parts = parts_of(open.back());
-      open.pop_back();
-      for (const syntax::Type part : parts) {
-        if (!is_object(part)) continue;
-        if (is_checked(part.of) || (by == By::any_type && is_above(part.of))) return true;
-        if (is_carrier(part) && seen.insert(part.of).second) open.push_back(part.of);
-      }
+  [[nodiscard]] bool reads_one(const syntax::Expr& e) const {
+    const auto* read = std::get_if<syntax::ReadField>(&e.node);
+    return read != nullptr && is_one(e.type) &&
+           is_plain(read->of_class ? program_.statics.value() : program_[read->object].type.of,
+                    read->slot);
+  }
+
+  [[nodiscard]] bool passes_one_untyped(const syntax::Invoke& call) const {
+    const std::vector<syntax::Parameter>& parameters = program_[call.target].parameters;
+    for (std::size_t i = 0; i < std::min(parameters.size(), call.arguments.size()); ++i) {
+      const syntax::Expr& given = program_[call.arguments[i]];
+      const auto* variable = std::get_if<syntax::Variable>(&given.node);
+      if (is_one(given.type) && !is_one(parameters[i].type.resolved) &&
+          (variable == nullptr || variable->name != "this"))
+        return true;
     }
     return false;
   }
 
+  void note(const syntax::Expr& e, const syntax::Method& in) {
+    if (const auto* call = std::get_if<syntax::Invoke>(&e.node)) {
+      are_stored_ |= passes_one_untyped(*call);
+    } else if (const auto* write = std::get_if<syntax::WriteField>(&e.node)) {
+      are_stored_ |= is_one(program_[write->value].type) && !stores_outer(*write, in);
+    } else if (const auto* element = std::get_if<syntax::WriteElement>(&e.node)) {
+      are_stored_ |= is_one(program_[element->value].type);
+    } else if (const auto* cast = std::get_if<syntax::Cast>(&e.node)) {
+      are_found_ |= is_one(e.type) && !in.is_library && !is_one(program_[cast->object].type);
+    } else if (std::holds_alternative<syntax::ReadElement>(e.node)) {
+      are_found_ |= is_one(e.type);
+    } else {
+      are_made_ |= std::holds_alternative<syntax::New>(e.node) && is_one(e.type);
+      are_found_ |= reads_one(e);
+    }
+  }
+
+  [[nodiscard]] bool stores_outer(const syntax::WriteField& write, const syntax::Method& in) const {
+    return !write.of_class && write.variable == "this" && !is_plain(in.owner, write.slot);
+  }
+
+  const report::FrontEnd& source_;
   const syntax::Program& program_;
   syntax::ClassId of_;
+  bool are_found_ = false, are_made_ = false, are_stored_ = false;
 };
 
 /// A constructor writes a new object, which is part of no structure yet.
@@ -127,9 +127,9 @@ std::optional<report::Gap> unasserted_objects(const programs::Target& target) {
   };
   for (const syntax::MethodId invariant : syntax::invariant_methods(program)) {
     const std::string name = source->method_name(invariant);
-    const std::set<std::string> read =
-        lower::declared_field_use(program, syntax::reached_code(program, program[invariant].body))
-            .reads;
+    const std::vector<syntax::ExprId> checker =
+        syntax::reached_code(program, program[invariant].body);
+    const std::set<std::string> read = lower::declared_field_use(program, checker).reads;
     const auto field = std::ranges::find_first_of(read, written);
     const auto asserts_it = [&](syntax::ExprId at) {
       return program[syntax::invariant_call(program, at).target].selector ==
@@ -141,12 +141,11 @@ std::optional<report::Gap> unasserted_objects(const programs::Target& target) {
           *field == "[]" ? "an array" : "the field " + *field, name));
     const std::optional<syntax::ClassId> of = class_checked_by(program[invariant]);
     if (!of) continue;
-    const Carriers carriers(program, *of);
-    if (carriers.are_handed_out(code) || (field != read.end() && carriers.are_given()))
-      return gap(
-          fmt::format("its caller may get another {} inside an array or an object, and {} is not "
-                      "asserted of that one",
-                      source->class_name(*of), name));
+    const OtherObjects others(*source, *of);
+    if ((others.are_handed_out() || (field != read.end() && others.are_found())) &&
+        !others.are_nodes_of(checker))
+      return gap(fmt::format("it may build or change another {}, of which {} is not asserted",
+                             source->class_name(*of), name));
   }
   return std::nullopt;
 }

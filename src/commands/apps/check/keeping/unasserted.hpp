@@ -9,8 +9,8 @@
 
 namespace heapsum::check {
 
-/// Returns a gap if the method writes what an invariant reads and has no object to assert it of, or if an array or another object
-/// may carry such an object to or from the caller.
+/// Returns a gap if the method writes what an invariant reads and has no object to assert it of, or if it may build or change an
+/// object of that class beside those of which it is asserted.
 std::optional<report::Gap> unasserted_objects(const programs::Target& target);
 
 }  // namespace heapsum::check

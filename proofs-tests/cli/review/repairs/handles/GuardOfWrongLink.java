@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// The test for a removed node reads a link that removal does not clear.
+public class GuardOfWrongLink {
+  public static final class Node {
+    private Node prev, next;
+
+    private Node() {}
+  }
+
+  private final Node head = new Node();
+
+  public GuardOfWrongLink() { head.prev = head.next = head; }
+
+  public Node add() {
+    Node n = new Node();
+    n.prev = head.prev;
+    n.next = head;
+    head.prev.next = n;
+    head.prev = n;
+    return n;
+  }
+
+  /** @throws IllegalStateException if the node was removed */
+  public void remove(Node n) {
+    if (n.prev == null) throw new IllegalStateException("removed");
+    n.prev.next = n.next;
+    n.next.prev = n.prev;
+    n.next = null;
+  }
+}

@@ -1,0 +1,2 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<project><properties><part>good</part><name>${part}</name></properties><modules><module>${name}</module></modules></project>
