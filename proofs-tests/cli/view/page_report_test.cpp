@@ -101,7 +101,7 @@ TEST(PageBeside, IsRefusedWhereItCannotBe) {
     EXPECT_EQ(heapsum(with(command, {"--report", "html="})).exit_code, 1);
     const ToolRun same = heapsum(with(command, {"--report", "html=x", "-o", "x"}));
     EXPECT_EQ(same.exit_code, 1);
-    EXPECT_NE(same.err.find("the result goes to x already"), std::string::npos) << same.err;
+    EXPECT_NE(same.err.find("two outputs go to x"), std::string::npos) << same.err;
     const ToolRun missing = heapsum(with(command, {"--report", "html=/missing/x"}));
     EXPECT_EQ(missing.exit_code, 1);
     EXPECT_NE(missing.err.find("cannot write to /missing/x"), std::string::npos) << missing.err;
