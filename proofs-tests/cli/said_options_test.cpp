@@ -62,9 +62,9 @@ TEST(CheckOutput, IsTheReportThatWouldGoToStandardOutput) {
   EXPECT_EQ(Json::parse(shell("cat " + file.name()).out)["verdict"], "violation");
 }
 
-TEST(CheckOutput, WithNothingToWriteIsIgnoredWithAWarning) {
+TEST(CheckOutput, WithNothingToWriteIsRefused) {
   const ToolRun run = heapsum({"check", "examples/lists/contains.javalite", "-q", "-o", "out.txt"});
-  EXPECT_EQ(run.exit_code, 10);
+  EXPECT_EQ(run.exit_code, 1);
   EXPECT_FALSE(std::filesystem::exists(root() / "out.txt"));
   EXPECT_NE(run.err.find("nothing to write"), std::string::npos) << run.err;
 }

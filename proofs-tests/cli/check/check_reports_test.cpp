@@ -62,9 +62,9 @@ TEST(Check, SarifHasWhatItMustHave) {
 
 TEST(Check, FingerprintsOutliveAChangeOfLines) {
   const std::string body = "(assert (i != 7))";
+  const ScratchFolder folder;
   const auto print = [&](const std::string& text) {
-    const ScratchFile file(text);
-    const ToolRun run = heapsum({"check", file.name(), "--report", "sarif"});
+    const ToolRun run = heapsum({"check", folder.write("p.javalite", text), "--report", "sarif"});
     return json::parse(run.out)["runs"][0]["results"][0]["partialFingerprints"]["defect/v1"];
   };
   EXPECT_EQ(print(program(body)), print("; a line more\n" + program(body)));

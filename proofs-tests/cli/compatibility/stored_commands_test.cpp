@@ -232,9 +232,9 @@ TEST(Compatibility, StoredCertificatesAndNewOnesPassTheSameCheck) {
     const ScratchFolder out;
     const ToolRun written =
         in_files(commit, out,
-                 "cp sort.smt2 $out/new.smt2; "
+                 "cp sort.smt2 $out/new.smt2; echo '; stored' >> $out/new.smt2; "
                  "heapsum diff sort.javalite --k 2 --accept unwind --certificate $out/new.smt2 && "
-                 "! cmp -s sort.smt2 $out/new.smt2");
+                 "! grep -qx '; stored' $out/new.smt2");
     ASSERT_EQ(written.exit_code, 0) << commit << written.out << written.err;
     for (const std::string solver : {"z3 ", "cvc5 --incremental "})
       for (const std::string file : {"sort.smt2", "$out/new.smt2"})
