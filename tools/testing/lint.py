@@ -7,6 +7,7 @@ templates, so the new files of several modules are linted as one unit, and so ar
 A unit that has passed is linted again when it, a file that it includes, the checks or clang-tidy change.
 """
 import argparse
+import fnmatch
 import hashlib
 import json
 import os
@@ -45,17 +46,21 @@ def git(*words: str) -> list[str]:
     return [name for name in done.stdout.split("\0") if name]
 
 
-def before_the_move(name: str) -> tuple[str, ...]:
-    """Returns the module that a source had before the tiers became folders, and its file name."""
-    found = re.fullmatch(r"(?:src(?:/core|/java|/commands)?|include/heapsum)/((?:apps/)?\w+)/(?:.*/)?(.+)", name)
-    return (SPLIT_FROM.get(found[1], found[1]), found[2]) if found else (name,)
+def before_the_move(name: str) -> str:
+    """Returns a pattern for the path that a source had before the tiers became folders. Split modules also changed subfolders."""
+    found = re.fullmatch(r"(src|include/heapsum)(?:(?<=src)/\w+)?/(\w+)/(.+)", name)
+    if not found:
+        return name
+    if found[2] in SPLIT_FROM:
+        return f"{found[1]}/{SPLIT_FROM[found[2]]}/*{Path(name).name}"
+    return f"{found[1]}/{found[2]}/{found[3]}"
 
 
 def new_files() -> list[Path]:
-    """Git takes a moved file for a new one if half of it has changed since, so such files are known by their names."""
-    changes = ("diff", "-z", "--name-only", "--find-renames", "-l0", FIRST_RELEASE)
-    gone = set(map(before_the_move, git(*changes, "--diff-filter=D")))
-    added = [name for name in git(*changes, "--diff-filter=A") if before_the_move(name) not in gone]
+    """Git takes a moved file for a new one if half of it has changed since, so such files are known by their paths."""
+    first = git("ls-tree", "-z", "-r", "--name-only", FIRST_RELEASE, "src", "include")
+    added = [name for name in git("diff", "-z", "--name-only", "--find-renames", "-l0", "--diff-filter=A", FIRST_RELEASE)
+             if not any(Path(old).name == Path(name).name for old in fnmatch.filter(first, before_the_move(name)))]
     return sorted(ROOT / name for name in added + git("ls-files", "-z", "--others", "--exclude-standard"))
 
 

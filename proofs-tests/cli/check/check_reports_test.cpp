@@ -12,6 +12,7 @@
 #include <boost/property_tree/xml_parser.hpp>
 
 #include "check_run.hpp"
+#include "java/java_tools.hpp"
 #include "json_schema.hpp"
 
 namespace heapsum::testing::check_reports_test {
