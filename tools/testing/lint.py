@@ -47,13 +47,11 @@ def git(*words: str) -> list[str]:
 
 
 def before_the_move(name: str) -> str:
-    """Returns a pattern for the path that a source had before the tiers became folders. Split modules also changed subfolders."""
-    found = re.fullmatch(r"(src|include/heapsum)(?:(?<=src)/\w+)?/(\w+)/(.+)", name)
+    """Returns a pattern for the path that a source had before the tiers became folders. A header may have been private."""
+    found = re.fullmatch(r"(?:src/\w+|include/heapsum)/(\w+)/(.+)", name)
     if not found:
         return name
-    if found[2] in SPLIT_FROM:
-        return f"{found[1]}/{SPLIT_FROM[found[2]]}/*{Path(name).name}"
-    return f"{found[1]}/{found[2]}/{found[3]}"
+    return f"*/{SPLIT_FROM[found[1]]}/*{Path(name).name}" if found[1] in SPLIT_FROM else f"*/{found[1]}/{found[2]}"
 
 
 def new_files() -> list[Path]:
