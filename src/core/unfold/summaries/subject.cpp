@@ -135,8 +135,6 @@ Subject::Subject(TreeTask of, const Limits& limits, Costs& costs)
       logic(program, task.plan),
       facts(logic, limits, costs),
       keeps(syntax::keeps_invariants(program)) {
-  z3::set_param("model.compact",
-                false);  // that takes longer than most queries, and no solver has it as its own
   facts.add(logic.name_classes_of_any_object());
   std::erase_if(task.refusals, [&](const auto& refusal) {
     return refusal.second != Refusal::on_null_argument &&
