@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.22)
-project(heapsum VERSION 0.9.0 LANGUAGES CXX)
-set(HEAPSUM_DATE 2027-01-05)  # of this version
+project(heapsum VERSION 0.10.0 LANGUAGES CXX)
+set(HEAPSUM_DATE 2027-01-06)  # of this version
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
