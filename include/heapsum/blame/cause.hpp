@@ -22,6 +22,9 @@ struct Raised {
 std::optional<Raised> first_raised(const syntax::Program& program,
                                    const semantics::InputHeap& input,
                                    const semantics::Config& failed);
+/// The same by a concrete run alone, for a program that can catch exceptions.
+std::optional<Raised> first_raised(const syntax::Program& program,
+                                   const semantics::InputHeap& input, std::uint64_t most_steps);
 /// The expression throws what a variable holds, as `finally`, `synchronized` and many handlers do.
 bool throws_variable(const syntax::Program& program, syntax::ExprId at);
 

@@ -21,6 +21,7 @@ struct GenericType {
       false;  // an array whose declared elements are of a type variable: its class may say less
   std::vector<GenericType>
       arguments{};  // those of outer objects first; none: raw, or no generic class
+  std::vector<GenericType> further_bounds{};  // of the variable whose first bound this is
 };
 
 class Signatures {

@@ -131,6 +131,8 @@ struct JavaNames {
   std::optional<syntax::ExprId> facts_of_whole_input{};
   /// The instructions that the operations and calls of the program's own methods come from.
   std::map<syntax::ExprId, classfile::Pc> instructions{};
+  /// An input need only have the first bound of its type variable. These casts fail if it lacks another.
+  std::set<syntax::ExprId> casts_to_further_bounds{};
   std::optional<AbstractModels> abstract_models{};  // with Demand::has_abstract_models
 };
 

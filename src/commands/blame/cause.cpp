@@ -107,6 +107,11 @@ std::optional<Raised> first_raised(const syntax::Program& program,
                                    const semantics::Config& failed) {
   if (!failed.kont.empty() || !program.throwable)
     return Raised{failed.outcome().kind, active_methods(program, failed, failed.outcome().where)};
+  return first_raised(program, input, failed.steps + kStepsAfterPath);
+}
+
+std::optional<Raised> first_raised(const syntax::Program& program,
+                                   const semantics::InputHeap& input, std::uint64_t most_steps) {
   if (!program.by_contract.empty()) return {};  // the concrete machine runs no contracts
   std::map<semantics::Location, Raised> by_object;
   std::optional<Raised> last;
@@ -122,7 +127,7 @@ std::optional<Raised> first_raised(const syntax::Program& program,
                                  Raised{thrown->kind, active_methods(program, c, thrown->at)});
     last = by_object.at(object);
   };
-  explore::follow_concretely(program, input, failed.steps + kStepsAfterPath, each,
+  explore::follow_concretely(program, input, most_steps, each,
                              [](const guard::Terms&, const semantics::Config&) {});
   return last;
 }

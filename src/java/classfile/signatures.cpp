@@ -41,7 +41,10 @@ std::vector<std::pair<std::string, GenericType>> Signatures::variables() {
       if (text_.starts_with(':')) continue;
       auto bound = next();
       if (!bound) return all;
-      if (!first) first = std::move(bound);
+      if (first)
+        first->further_bounds.push_back(*std::move(bound));
+      else
+        first = std::move(bound);
     }
     all.emplace_back(name, first.value_or(some_type()));
   }

@@ -167,6 +167,9 @@ class Confirmer {
         d.unconfirmed.empty() && !dropped.empty())
       d.unconfirmed = fmt::format(
           "the clause at {} is not checked, and may forbid this counterexample", dropped);
+    if (d.unconfirmed.empty() && view != nullptr &&
+        view->names().casts_to_further_bounds.contains(site.where))
+      d.unconfirmed = "the object lacks a bound of its type variable, so javac rejects this input";
     // A JVM has no implied invariant.
     if (d.unconfirmed.empty() && java_.machine != nullptr && d.kept.implied.empty()) {
       const jvm::Ending end = replay_in_java(d, site);
@@ -188,13 +191,14 @@ class Confirmer {
   void add_kept_facts(report::Defect& d, const Site& site, const semantics::InputHeap& input,
                       const Config& path) {
     d.kept.needs_inner_fields = needs_inner_fields(program_, input, path.steps + kMoreSteps);
-    if (site.kind == OutcomeKind::null_dereference && java_of(task_.target)) {
+    if (d.kind == OutcomeKind::null_dereference && java_of(task_.target)) {
       const auto is_refused = [&](const semantics::InputHeap& one) {
         return dereferences_null_element(program_, one, path.steps + kMoreSteps);
       };
       const auto all =
           is_refused(input) ? explored_.kept.inputs_of_throw(desk_, site.where) : std::nullopt;
       if (all && std::ranges::all_of(*all, is_refused)) d.kept.refusal = kNullArgument;
+      return;
     }
     if (site.kind != OutcomeKind::exception || is_error_class(program_, path.outcome().of)) return;
     const Refusal refusal = refusal_in(program_, input, path.steps + kMoreSteps, [&] {

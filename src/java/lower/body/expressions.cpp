@@ -154,6 +154,7 @@ void Expressions::go_to(const classfile::Instruction& i) {
 void Expressions::begin_last_pass() {
   body_.exprs.clear();
   body_.instructions.clear();
+  body_.further_bounds.clear();
   is_last_ = true;
 }
 

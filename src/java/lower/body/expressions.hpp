@@ -29,6 +29,8 @@ class Expressions {
   ExprId no_way(const std::string& what);
   /// A branch of the bytecode.
   ExprId decision(const syntax::If& made);
+  /// The current instruction is a cast to the class, which is a bound of its operand's type variable.
+  void casts_to_further_bound(const std::string& target) { body_.further_bounds[pc_] = target; }
   ExprId called(const Value& on, const std::string& name, const std::vector<Value>& values);
 
   Value constant(Type type, syntax::Node node);

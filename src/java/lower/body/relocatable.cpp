@@ -45,6 +45,16 @@ void note_instructions(const RelocatableBody& body,
       world.remarks.instructions.emplace(copies[n].value(), body.instructions[n]);
 }
 
+/// Without an input of such a type, only an unchecked cast can have given the value its type variable.
+void note_further_bounds(const RelocatableBody& body,
+                         const std::vector<std::optional<syntax::ExprId>>& copies, World& world) {
+  for (std::size_t n = 0; n < body.exprs.size() && !body.further_bounds.empty(); ++n)
+    if (const auto bound = body.further_bounds.find(body.instructions[n]);
+        bound != body.further_bounds.end() && is_one_of<syntax::Cast>(body.exprs[n].node) &&
+        world.entry.takes_further_bound(bound->second))
+      world.remarks.casts_to_further_bounds.insert(copies[n].value());
+}
+
 }  // namespace
 
 std::vector<Binding> resolve_symbols(const RelocatableBody& body, World& world, const Job& job) {
@@ -76,6 +86,7 @@ void link_body(const RelocatableBody& body, const std::vector<Binding>& bindings
   }
   for (const syntax::ExprId e : body.decisions) world.remarks.decides(copies[e.index()].value());
   if (!classfile::is_of_the_runtime(job.place.owner->name)) note_instructions(body, copies, world);
+  note_further_bounds(body, copies, world);
   syntax::Method& method = world.program.methods[job.id.index()];
   for (std::size_t i = 0; i < method.parameters.size(); ++i)
     method.parameters[i].name = body.parameters.at(i);

@@ -15,8 +15,9 @@ struct RelocatableBody {
   std::vector<syntax::Expr> exprs{};  // each after its parts
   /// A hole is written as a `begin` of its operands.
   std::map<syntax::ExprId, SymbolId> holes{};
-  std::vector<syntax::ExprId> decisions{};    // the branches of the bytecode
-  std::vector<classfile::Pc> instructions{};  // by expression
+  std::vector<syntax::ExprId> decisions{};                // the branches of the bytecode
+  std::vector<classfile::Pc> instructions{};              // by expression
+  std::map<classfile::Pc, std::string> further_bounds{};  // the casts to one, and its class
   std::vector<std::string> parameters{};
   syntax::ExprId root{};
 };

@@ -112,6 +112,11 @@ bool TypeArguments::promises(const Value& v, const std::string& target) const {
   return !bound.empty() && method_.hierarchy.is_below(bound, target);
 }
 
+Generic TypeArguments::further_bound(const Value& v, const std::string& target) const {
+  return is_followed() ? method_.generics.further_bound(v.generic, method_.job.place, target)
+                       : nullptr;
+}
+
 /// The method calls a generic method, for which javac may have chosen wider types than Generics::result does.
 bool TypeArguments::infers_types() const {
   return std::ranges::any_of(method_.code().instructions, [&](const classfile::Instruction& i) {

@@ -27,7 +27,9 @@ class TypeArguments {
   /// The types of the program promise that the value is below the class or array: a cast fails only where code that javac warns of
   /// broke the promise.
   [[nodiscard]] bool promises(const Value& v, const std::string& target) const;
-  /// The same of the elements of `all`, which is a Collection or a Stream, as `of` says.
+  /// Returns the bound after the first by which the value's type variable is below the class; null if there is none.
+  [[nodiscard]] Generic further_bound(const Value& v, const std::string& target) const;
+  /// Like `promises`, of the elements of `all`, which is a Collection or a Stream, as `of` says.
   [[nodiscard]] bool promises_elements(const Value& all, const std::string& of,
                                        const std::string& target) const;
   /// The class of its keys, where the value may be a map, a set or a priority queue; empty: nothing is promised.

@@ -235,6 +235,41 @@ Generic Generics::element(const Generic& array) {
   return kept(of);
 }
 
+Generic Generics::below_among(const std::vector<GenericType>& types, const std::string& target) {
+  const auto found = std::ranges::find_if(
+      types, [&](const GenericType& type) { return hierarchy_.is_below(type.name, target); });
+  return found == types.end() ? nullptr : kept(*found);
+}
+
+Generic Generics::further_bound(const Generic& type, const MethodPlace& in,
+                                const std::string& target) {
+  if (!type || !type->is_variable || type->dimensions > 0 || type->of_elements) return {};
+  Variables all = method(in).value_or(Method{}).bounds;
+  for (const auto& variable : declared(*in.owner).bounds)
+    // If the method hides a variable of its class, the name does not say which of them the type is.
+    if (!all.insert(variable).second && variable.first == type->name &&
+        !in.method->flags.is_static())
+      return {};
+  const auto first = all.find(type->name);
+  return first == all.end() ? nullptr : below_among(first->second.further_bounds, target);
+}
+
+bool Generics::takes_further_bound(const MethodPlace& in, const std::string& target) {
+  std::vector<GenericType> types = method(in).value_or(Method{}).parameters;
+  if (!in.method->flags.is_static()) types.push_back(*self(*in.owner));
+  while (!types.empty()) {
+    GenericType type = std::move(types.back());
+    types.pop_back();
+    type.dimensions = 0;
+    if (further_bound(kept(type), in, target)) return true;
+    if (type.is_variable || type.arguments.empty()) continue;
+    for (const auto& [name, first] : declared(hierarchy_.find(type.name)).bounds)
+      if (below_among(first.further_bounds, target)) return true;
+    types.insert(types.end(), type.arguments.begin(), type.arguments.end());
+  }
+  return false;
+}
+
 std::string Generics::bound(const Generic& type, const MethodPlace& in) {
   if (!type || type->of_elements) return {};
   GenericType is = *type;

@@ -42,6 +42,10 @@ class Generics {
   static Generic element(const Generic& array);
   /// The class or array that every value of the type is below, as far as it can be relied on, seen from code of the method.
   std::string bound(const Generic& type, const MethodPlace& in);
+  /// Returns a bound of the type variable, after its first, that is below the class. javac casts a value to reach it.
+  Generic further_bound(const Generic& type, const MethodPlace& in, const std::string& target);
+  /// The type of the receiver or of a parameter has a variable with such a bound.
+  bool takes_further_bound(const MethodPlace& in, const std::string& target);
   /// The class says other type arguments for the class of the type, so that none of its objects is of the type.
   bool excludes(const GenericType& type, const Klass& k);
   /// No object is of both types: they give a class above both other type arguments.
@@ -68,6 +72,7 @@ class Generics {
   /// The type and those above it, each with what the variables of its class are.
   std::vector<std::pair<std::string, Variables>> above(const GenericType& type,
                                                        const std::string& until = {});
+  Generic below_among(const std::vector<GenericType>& types, const std::string& target);
   Variables seen_from(const GenericType& type, const std::string& of);
   void infer(Variables& all, const Method& method, const GenericType& wanted,
              const GenericType& given);

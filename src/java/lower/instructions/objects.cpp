@@ -228,7 +228,9 @@ void class_test(Body& b, const Instruction& i) {
     const bool is_tested = !b.hierarchy.is_below(v.type.of, type.of);
     const bool is_promised =
         is_tested && (b.types.promises(v, type.of) || models::is_lawful(type.of));
-    const Generic known = is_tested && !is_promised ? nullptr : v.generic;
+    const bool may_fail = is_tested && !is_promised;
+    const Generic known = may_fail ? b.types.further_bound(v, type.of) : v.generic;
+    if (may_fail && known) b.expr.casts_to_further_bound(type.of);
     v = b.refs.constant_for(b.expr.coerced(is_promised ? promised(b, v, type) : v, type));
     v.generic = known;
     return b.stack.push(is_promised ? b.refs.taken(v) : v);

@@ -29,6 +29,7 @@ class Remarks {
 
   assumptions::Used used{};
   std::map<syntax::ExprId, classfile::Pc> instructions{};  // as in JavaNames
+  std::set<syntax::ExprId> casts_to_further_bounds{};      // likewise
   std::set<std::string> doubts{};  // on inputs that are left out without a ground
 
  private:

@@ -38,6 +38,10 @@ class Entry : Part {
   /// A method that is asked of objects of class `of` before: "C.m", as Javalite has them.
   std::string asked(const MethodPlace& place, const std::string& of);
   [[nodiscard]] bool has_input() const { return has_input_; }
+  /// An input has a type variable with a bound, after its first, that is below the class.
+  [[nodiscard]] bool takes_further_bound(const std::string& target) const {
+    return place_.method != nullptr && parts_.generics.takes_further_bound(place_, target);
+  }
   /// Once the program has its classes and entry: a constructor is called on a new object, by a static method.
   void start_with_new(syntax::Program& program);
   /// After that: what starts empty is emptied before it.

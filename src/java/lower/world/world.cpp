@@ -126,6 +126,7 @@ JavaNames World::java_names() {
   JavaNames names;
   names.decisions = remarks.decisions();
   names.instructions = remarks.instructions;
+  names.casts_to_further_bounds = remarks.casts_to_further_bounds;
   names.stubs = stubs.asked();
   names.has_costly_elements = elements.would_help();
   names.unknown = answers.asked();

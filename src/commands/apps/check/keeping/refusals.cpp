@@ -6,6 +6,7 @@
 #include <ranges>
 #include <set>
 
+#include <heapsum/blame/cause.hpp>
 #include <heapsum/explore/concrete.hpp>
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/syntax/assumptions.hpp>
@@ -261,12 +262,26 @@ bool are_all_empty(const Program& program, const std::vector<ExprId>& tests, con
 
 using Stack = std::vector<explore::Active>;
 
-Stack stack_at_throw(const Program& program, const InputHeap& input, std::uint64_t most_steps) {
-  Stack stack = explore::calls_at_error(program, input, most_steps);
+Stack without_wrappers(const Program& program, Stack stack) {
   std::erase_if(stack, [&](const explore::Active& a) {
     return program[a.in].role == syntax::Method::Role::wrapper;
   });
   return stack;
+}
+
+Stack stack_at_throw(const Program& program, const InputHeap& input, std::uint64_t most_steps) {
+  return without_wrappers(program, explore::calls_at_error(program, input, most_steps));
+}
+
+/// Looks through a `finally` or a handler that throws a null dereference again.
+Stack stack_at_dereference(const Program& program, const InputHeap& input,
+                           std::uint64_t most_steps) {
+  Stack last = stack_at_throw(program, input, most_steps);
+  if (last.empty() || !blame::throws_variable(program, last.front().at)) return last;
+  const auto first = blame::first_raised(program, input, most_steps);
+  return first && first->kind == semantics::OutcomeKind::null_dereference
+             ? without_wrappers(program, first->stack)
+             : Stack{};
 }
 
 std::string reason_of(const Program& program, const Stack& stack, const AllInputs& all) {
@@ -322,7 +337,7 @@ bool dereferences_null_element(const Program& program, const InputHeap& input,
   // The contract of `equals` wants false for null.
   if (program.entry_called == "equals" && program[program.entry].parameters.size() == 1)
     return false;
-  const Stack stack = stack_at_throw(program, input, most_steps);
+  const Stack stack = stack_at_dereference(program, input, most_steps);
   std::optional<LocalSlot> slot;
   for (const explore::Active& active : stack) {
     const syntax::Node& node = program[active.at].node;
