@@ -195,6 +195,8 @@ struct MethodCheck {
   std::optional<StateSearch> states{};          // none: the search of states did not run
   std::string uncovered{};  // with --keeps: a small valid input that a bound has cut, as a sentence
   bool has_other_passes = false;  // of an unfolded invariant, with bounds of their own
+  /// Of the implied invariant that keys are not null: the method rests on it, or may break it without being asked.
+  bool assumes_keys = false, stores_unasserted_keys = false;
 
   [[nodiscard]] Verdict gate() const { return apart_from_excused.value_or(verdict); }
   /// Only a verdict that claims safety lists its unreached lines.

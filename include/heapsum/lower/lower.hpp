@@ -133,6 +133,8 @@ struct JavaNames {
   std::map<syntax::ExprId, classfile::Pc> instructions{};
   /// An input need only have the first bound of its type variable. These casts fail if it lacks another.
   std::set<syntax::ExprId> casts_to_further_bounds{};
+  /// With --keeps: the entry may store a key, and has no implied invariant that says that keys are not null.
+  bool stores_unasserted_keys = false;
   std::optional<AbstractModels> abstract_models{};  // with Demand::has_abstract_models
 };
 

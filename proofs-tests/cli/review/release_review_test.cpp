@@ -45,17 +45,18 @@ TEST_P(ReleaseReview, EachInputHasItsRightAnswer) {
   EXPECT_GT(rows, 0U);
 }
 
-INSTANTIATE_TEST_SUITE_P(Kinds, ReleaseReview,
-                         ::testing::Values("keeping_handles", "keeping_keys", "keeping_nulls",
-                                           "keeping_passes", "keeping_results", "keeping_sentinels",
-                                           "keeping_shapes", "keeping_statics", "keeping_texts",
-                                           "keeping_walks", "callers_handles", "repairs_bounds",
-                                           "repairs_enums", "repairs_handles", "repairs_holders",
-                                           "repairs_included", "repairs_keys", "repairs_nulls",
-                                           "repairs_options", "repairs_outputs", "repairs_passes",
-                                           "repairs_piles", "repairs_poms", "repairs_shapes",
-                                           "repairs_tables"),
-                         [](const auto& kind) { return kind.param; });
+INSTANTIATE_TEST_SUITE_P(
+    Kinds, ReleaseReview,
+    ::testing::Values("keeping_handles", "keeping_keys", "keeping_nulls", "keeping_passes",
+                      "keeping_results", "keeping_sentinels", "keeping_shapes", "keeping_statics",
+                      "keeping_texts", "keeping_walks", "callers_handles", "repairs_bounds",
+                      "repairs_enums", "repairs_handles", "repairs_holders", "repairs_included",
+                      "repairs_keys", "repairs_nulls", "repairs_options", "repairs_outputs",
+                      "repairs_passes", "repairs_piles", "repairs_poms", "repairs_shapes",
+                      "repairs_tables", "objects_handles", "objects_holders", "objects_keys",
+                      "objects_nulls", "objects_outputs", "objects_passes", "objects_poms",
+                      "objects_shapes", "objects_refusals"),
+    [](const auto& kind) { return kind.param; });
 
 }  // namespace
 }  // namespace heapsum::testing::release_review_test

@@ -3,6 +3,7 @@
 #include <heapsum/cli/cli.hpp>
 
 #include <exception>
+#include <filesystem>
 #include <functional>
 #include <new>
 #include <set>
@@ -38,11 +39,15 @@ int run_invocation(const Invocation& invocation, const Tool& tool, cluster::Link
 }
 
 /// Returns a file that two outputs name, of which one would be lost; empty if there is none. A device takes both.
-std::string named_twice(const std::vector<std::string>& files) {
-  std::set<std::string> seen;
-  for (const std::string& file : files)
-    if (!file.empty() && !file.starts_with("/dev/") && !seen.insert(file_key(file)).second)
-      return file;
+std::string named_twice(std::vector<std::string> files, const std::string& checkpoint) {
+  files.push_back(checkpoint);
+  std::set<std::filesystem::path> seen;
+  for (const std::string& file : files) {
+    if (file.empty() || file.starts_with("/dev/")) continue;
+    std::error_code failed;  // opening the file reports that
+    const auto real = std::filesystem::weakly_canonical(file_key(file), failed);
+    if (!failed && !seen.insert(real).second) return file;
+  }
   return {};
 }
 
@@ -103,7 +108,8 @@ Invocation read_invocation(int argc, char** argv, const Tool& tool) {
   const options::Parsed parsed = options::read(argc, argv, offers, tool.about);
   if (!parsed.command) return {ended_command(parsed.is_mistake)};
   const CommandPtr& command = commands[*parsed.command];
-  if (const std::string file = named_twice(command->demands().files); !file.empty()) {
+  if (const std::string file = named_twice(command->demands().files, parsed.job.checkpoint);
+      !file.empty()) {
     fmt::print(stderr, "heapsum: error: two outputs go to {}\n", file);
     return {ended_command(true)};
   }

@@ -212,7 +212,8 @@ void add_invariant(CLI::App& command, task::Settings& into) {
                                                             {"unfold", Invariant::unfold},
                                                             {"auto", Invariant::automatic}};
   add_choice(command, "--invariant", into.invariant, kInvariants,
-             "Choose how the invariant of --assume-method is assumed (default run)\nrun: explore "
+             "Choose how the invariant of --assume-method is assumed (default run; --keeps "
+             "chooses one)\nrun: explore "
              "each path through it\nguard: merge its paths into one state, as --merge calls "
              "does\nsearch: follow a path while some input that takes it satisfies the "
              "invariant\nunfold: evaluate a recursive invariant only where the method goes; --k "

@@ -9,6 +9,7 @@
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/models/elements.hpp>
 #include <heapsum/syntax/implied.hpp>
+#include <heapsum/syntax/reach.hpp>
 
 namespace heapsum::lower {
 namespace {
@@ -45,16 +46,20 @@ class JavaImplier {
         implier_(implier) {}
 
   std::vector<std::string> of_keys() {
-    const auto element = std::ranges::find_if(names_.classes, [](const auto& lowered) {
-      return lowered.second == models::kLawfulElement.name;
-    });
-    if (element == names_.classes.end() || has_type_argument() || has_other_keys()) return {};
+    if (has_type_argument()) return {};
     std::vector<FieldOf> keys;
     std::ranges::copy_if(implier_.descent().ordered, std::back_inserter(keys), [&](const auto& f) {
       const classfile::Field* declared = declaration_of(f);
       return declared != nullptr && declared->signature.value_or("").starts_with('T') &&
              is_erased_element(declared->type);
     });
+    const auto element = std::ranges::find_if(names_.classes, [](const auto& lowered) {
+      return lowered.second == models::kLawfulElement.name;
+    });
+    if (element == names_.classes.end() || has_other_keys()) {
+      stores_unasserted_keys_ = may_store(keys);
+      return {};
+    }
     const std::string& of = element->first;
     for (const Implied kind : {Implied::keys, Implied::elements}) {
       if (unkept_.contains(syntax::implied_name(kind))) continue;
@@ -85,7 +90,24 @@ class JavaImplier {
     return all;
   }
 
+  [[nodiscard]] bool stores_unasserted_keys() const { return stores_unasserted_keys_; }
+
  private:
+  /// A new node has null for its key.
+  [[nodiscard]] bool may_store(const std::vector<FieldOf>& keys) const {
+    const syntax::Program& program = implier_.checked();
+    const std::vector<syntax::ExprId> code =
+        syntax::reached_code(program, program[program.entry].body);
+    const std::set<std::string> written = syntax::field_use(program, code).writes;
+    return std::ranges::any_of(keys, [&](const FieldOf& key) {
+      return written.contains(implier_.name_of(key).second) ||
+             std::ranges::any_of(code, [&](syntax::ExprId e) {
+               const auto* made = std::get_if<syntax::New>(&program[e].node);
+               return made != nullptr && syntax::is_subclass(program, made->of, key.first);
+             });
+    });
+  }
+
   [[nodiscard]] const classfile::Field* declaration_of(const FieldOf& f) const {
     const auto java = names_.fields.find(implier_.name_of(f));
     const Klass* k =
@@ -148,6 +170,7 @@ class JavaImplier {
   MethodPlace entry_;
   const std::set<std::string>& unkept_;
   syntax::Implier& implier_;
+  bool stores_unasserted_keys_ = false;
 };
 
 }  // namespace
@@ -204,6 +227,7 @@ std::optional<std::string> add_implied(const LoweredEntry& lowered, syntax::Prog
   JavaImplier java(lowered, *implier);
   add(java.of_sentinel());
   add(java.of_keys());
+  lowered.names.stores_unasserted_keys = java.stores_unasserted_keys();
   return {};
 }
 

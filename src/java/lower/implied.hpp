@@ -14,7 +14,7 @@ namespace heapsum::lower {
 struct LoweredEntry {
   World& world;
   const Start& start;
-  const JavaNames& names;
+  JavaNames& names;
   MethodPlace entry;
 };
 

@@ -80,6 +80,9 @@ Result<MethodPlace, std::string> find_entry(World& world, const std::string& ent
         return *m;
   const auto is_bridge = [](const MethodPlace& m) { return m.method->flags.is_bridge(); };
   if (!std::ranges::all_of(found, is_bridge)) std::erase_if(found, is_bridge);
+  // A private helper often has the name of the method that calls it.
+  const auto is_private = [](const MethodPlace& m) { return m.method->flags.is_private(); };
+  if (std::ranges::count_if(found, std::not_fn(is_private)) == 1) std::erase_if(found, is_private);
   if (found.size() == 1) return found[0];
   const std::string problem = found.empty() ? "no method with a body" : "several methods";
   if (found.empty())

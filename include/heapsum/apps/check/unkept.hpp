@@ -12,12 +12,15 @@ inline bool is_unkept_assumption(const report::Defect& d) {
   return !d.kept.implied.empty() && syntax::implied_by(d.kept.implied) != syntax::Implied::tree;
 }
 
-/// Adds the names of those that some method breaks. Returns whether one is new.
+/// Adds the names of those that some method breaks, or may break unseen. Returns whether one is new.
 inline bool add_unkept(const report::CheckFindings& found, std::set<std::string>& unkept) {
   const std::size_t before = unkept.size();
   for (const auto* defects : {&found.defects, &found.unconfirmed})
     for (const report::Defect& d : *defects)
       if (is_unkept_assumption(d)) unkept.insert(d.kept.implied);
+  if (std::ranges::any_of(found.methods, &report::MethodCheck::assumes_keys) &&
+      std::ranges::any_of(found.methods, &report::MethodCheck::stores_unasserted_keys))
+    unkept.insert(syntax::implied_name(syntax::Implied::keys));
   return unkept.size() > before;
 }
 

@@ -13,6 +13,7 @@
 #include <heapsum/java/capacity.hpp>
 #include <heapsum/projects/proof_gaps.hpp>
 #include <heapsum/projects/targets.hpp>
+#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/reasons.hpp>
@@ -157,6 +158,7 @@ class MethodRun {
     m.entry = places_->entry();
     searched_.gaps = task::gaps_of_search(task_, result, beyond_.accepted);
     if (java_.hunt == nullptr) add_gaps_of_program();
+    note_keys();
     for (const syntax::ExprId at : ledger_.unsupported()) {
       checked_.unsupported.insert(at);
       const report::PlaceInSource where = explored_.place_of(at);
@@ -185,6 +187,15 @@ class MethodRun {
     checked_.is_out_of_work = result.stop == explore::Stop::max_work;
     if (places_->java() != nullptr && std::ranges::all_of(searched_.gaps, &Gap::is_accepted))
       refuse_cuts_of_libraries(result);
+  }
+
+  void note_keys() {
+    searched_.row.assumes_keys =
+        std::ranges::any_of(syntax::implied_invariants(program_), [&](syntax::MethodId m) {
+          return syntax::implied_by(program_[m]) == syntax::Implied::keys;
+        });
+    searched_.row.stores_unasserted_keys =
+        java_of(task_.target) && java_of(task_.target)->stores_unasserted_keys;
   }
 
   void add_gaps_of_program() {

@@ -105,11 +105,12 @@ bool TestWatch::is_pass(syntax::MethodId m) {
   const auto [known, is_new] = passes_.try_emplace(m);
   if (!is_new) return known->second;
   const auto repeats = [&](ExprId e) {
+    if (!source_.is_users(e)) return false;
     const syntax::Node& node = program_[e].node;
     const auto* jump = std::get_if<syntax::Goto>(&node);
     const auto* call = std::get_if<syntax::Invoke>(&node);
     return std::holds_alternative<syntax::While>(node) || (jump != nullptr && jump->back) ||
-           (call != nullptr &&
+           (call != nullptr && !program_[call->target].is_library &&
             syntax::reached_methods(program_, program_[call->target].body).contains(call->target));
   };
   return known->second =

@@ -9,7 +9,8 @@
 
 namespace heapsum::check {
 
-/// Returns a gap unless a brief search finds valid inputs whose numbers of nodes differ by two. Does nothing without that option.
+/// Returns a gap unless a brief search finds valid inputs that use each link, and whose numbers of nodes differ by two.
+/// Does nothing without that option.
 std::optional<report::Gap> doubt_of_tree_shape(const task::Task& task);
 
 }  // namespace heapsum::check

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// A search tree whose constructor creates an object of a comparable class and may store a null key.
+public class Dated<K extends Comparable<K>> {
+  static class Node<K> {
+    K key;
+    Node<K> left, right;
+  }
+
+  private Node<K> root;
+
+  boolean valid() { return ordered(root, null, null); }
+
+  private boolean ordered(Node<K> n, K low, K high) {
+    if (n == null) return true;
+    if (low != null && n.key.compareTo(low) <= 0) return false;
+    if (high != null && n.key.compareTo(high) >= 0) return false;
+    return ordered(n.left, low, n.key) && ordered(n.right, n.key, high);
+  }
+
+  private void mirror() { Node<K> l = root.left; root.left = root.right; root.right = l; }
+
+  public boolean contains(K key) {
+    if (key == null) return false;
+    Node<K> n = root;
+    while (n != null) {
+      int c = key.compareTo(n.key);
+      if (c == 0) return true;
+      n = c < 0 ? n.left : n.right;
+    }
+    return false;
+  }
+
+  private Day made;
+
+  // After a null, `contains` fails.
+  public Dated(K first) {
+    root = new Node<>();
+    root.key = first;
+    made = new Day();
+  }
+}
+
+final class Day implements Comparable<Day> {
+  public int compareTo(Day other) { return 0; }
+}

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// A sorted list that its checker walks in both directions, and a list of spare nodes.
+class WithSpares {
+  static class Node {
+    int key;
+    Node next, prev;
+  }
+
+  Node head, tail, spare;
+
+  boolean valid() {
+    int forwards = 0, backwards = 0;
+    Node last = null;
+    for (Node n = head; n != null; n = n.next) {
+      if (n.prev != last || (last != null && n.key < last.key)) return false;
+      last = n;
+      forwards++;
+    }
+    if (last != tail) return false;
+    for (Node n = tail; n != null; n = n.prev) backwards++;
+    for (Node n = spare; n != null; n = n.next) if (n.key != 0 || n == head) return false;
+    return forwards == backwards;
+  }
+
+  // The head may overtake the second node.
+  void raiseHead() { if (head != null && head.key < 100) head.key++; }
+}

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "other_objects.hpp"
+
+#include <algorithm>
+#include <map>
+#include <ranges>
+#include <utility>
+
+#include <heapsum/lower/origin.hpp>
+#include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/descent.hpp>
+#include <heapsum/syntax/implied.hpp>
+#include <heapsum/syntax/keeping.hpp>
+#include <heapsum/syntax/reach.hpp>
+
+namespace heapsum::check {
+namespace {
+
+class OtherObjects {
+ public:
+  OtherObjects(const report::FrontEnd& source, syntax::MethodId invariant, syntax::ClassId of,
+               const std::set<std::string>& read)
+      : source_(source),
+        program_(source.program()),
+        invariants_(syntax::invariant_methods(program_)),
+        of_(of),
+        read_(read),
+        values_(program_.exprs.size()) {
+    for (const auto& [holder, slot] : syntax::descent_of(program_, {invariant}, {}).links)
+      if (const syntax::Field& f = syntax::field(program_, holder, slot);
+          syntax::is_subclass(program_, holder, of) || syntax::is_subclass(program_, of, holder))
+        if (may_be_one(f.type.resolved)) links_.insert(f.name);
+    enter(invariant);
+  }
+
+  bool may_break() && {
+    while (std::exchange(has_grown_, false) && !may_break_)
+      for (auto& [id, method] : methods_)
+        for (const syntax::ExprId e : method.code | std::views::reverse) follow(e, id);
+    return may_break_ || (values_[program_[program_.entry].body.index()] & kInnerOfNew) != 0;
+  }
+
+ private:
+  /// What a reference may be. Without any of these it is an asserted object, a part of one, or a new object of another class.
+  using Origins = unsigned;
+  static constexpr Origins kNew = 1;         // of the class
+  static constexpr Origins kInnerOfNew = 2;  // its outer object is such a one
+  static constexpr Origins kUnknown = 4;     // an input that is no part of an asserted object
+  static constexpr Origins kOther = 8;       // an input of the class that is not asserted
+  static constexpr Origins kPartOfOther = 16;
+  static constexpr const char* kElements = "[]";
+
+  struct Reached {
+    std::vector<syntax::ExprId> code;
+    std::vector<Origins> locals;
+  };
+
+  void enter(syntax::MethodId invariant) {
+    std::set<std::string> asserted;
+    for (const syntax::ExprId at : program_.keeping.assertions)
+      if (program_[syntax::invariant_call(program_, at).target].selector ==
+          program_[invariant].selector)
+        for (const syntax::ExprId e : syntax::subexpressions(program_, at))
+          if (const auto* variable = std::get_if<syntax::Variable>(&program_[e].node))
+            asserted.insert(variable->name);
+    const syntax::Method& entry = program_[program_.entry];
+    std::vector<Origins>& locals = reach(program_.entry).locals;
+    for (std::size_t slot = 0; slot <= entry.parameters.size(); ++slot)
+      if (!asserted.contains(slot == 0 ? "this" : entry.parameters[slot - 1].name))
+        locals[slot] = kUnknown | kOther;
+  }
+
+  Reached& reach(syntax::MethodId m) {
+    const auto [at, is_new] = methods_.try_emplace(m);
+    if (is_new) {
+      at->second = {syntax::subexpressions(program_, program_[m].body),
+                    std::vector<Origins>(std::max<std::size_t>(program_[m].locals,
+                                                               program_[m].parameters.size() + 1))};
+      has_grown_ = true;
+    }
+    return at->second;
+  }
+
+  [[nodiscard]] bool may_be_one(syntax::Type type) const {
+    return type.kind == syntax::Type::Kind::object &&
+           (type.of == program_.object || syntax::is_subclass(program_, type.of, of_) ||
+            syntax::is_subclass(program_, of_, type.of) ||
+            program_[type.of].kind == syntax::Class::Kind::interface);
+  }
+
+  [[nodiscard]] bool is_outer(syntax::ClassId holder, syntax::FieldSlot slot) const {
+    return syntax::has_slot(program_, holder, slot) &&
+           source_.declared_name(program_[holder], syntax::field(program_, holder, slot))
+               .starts_with("this$");
+  }
+
+  void add(Origins& to, Origins more) {
+    has_grown_ |= (more & ~to) != 0;
+    to |= more;
+  }
+
+  [[nodiscard]] Origins value(syntax::ExprId e) const { return values_[e.index()]; }
+
+  void follow(syntax::ExprId e, syntax::MethodId in) {
+    const syntax::Expr& expr = program_[e];
+    const Origins found =
+        std::visit([&](const auto& node) { return step(node, expr, in); }, expr.node);
+    if (expr.type.is_reference())
+      add(values_[e.index()], may_be_one(expr.type) ? found : found & ~(kNew | kOther));
+  }
+
+  Origins& local(syntax::MethodId in, syntax::LocalSlot slot) {
+    return methods_.at(in).locals.at(slot.index());
+  }
+
+  template <typename Node>
+  Origins step(const Node&, const syntax::Expr& e, syntax::MethodId) {
+    Origins all = 0;
+    for (const syntax::ExprId child : syntax::children(e.node)) all |= value(child);
+    return all;
+  }
+
+  Origins step(const syntax::Begin& e, const syntax::Expr&, syntax::MethodId) {
+    return e.body.empty() ? 0 : value(e.body.back());
+  }
+
+  Origins step(const syntax::Variable& e, const syntax::Expr&, syntax::MethodId in) {
+    return e.slot.index() < methods_.at(in).locals.size() ? local(in, e.slot) : 0;
+  }
+
+  Origins step(const syntax::Let& e, const syntax::Expr&, syntax::MethodId in) {
+    add(local(in, e.slot), value(e.value));
+    return value(e.body);
+  }
+
+  Origins step(const syntax::Assign& e, const syntax::Expr&, syntax::MethodId in) {
+    add(local(in, e.slot), value(e.value));
+    return value(e.value);
+  }
+
+  /// A wrapper allocates the object of a constructor that is the entry.
+  Origins step(const syntax::New& e, const syntax::Expr&, syntax::MethodId in) {
+    if (program_[in].role == syntax::Method::Role::wrapper) return 0;
+    return (syntax::is_subclass(program_, e.of, of_) ? kNew : 0) | inner_[e.of];
+  }
+
+  Origins step(const syntax::ReadField& e, const syntax::Expr& whole, syntax::MethodId in) {
+    const syntax::Type holder = program_[e.object].type;
+    if (e.of_class || holder.kind != syntax::Type::Kind::object) return kUnknown | kOther;
+    if (is_outer(holder.of, e.slot))
+      return fields_[e.field] | ((value(e.object) & kUnknown) != 0 ? kUnknown | kOther : 0);
+    const bool is_covered = links_.contains(e.field) && may_be_one(whole.type);
+    return loaded(e.field, value(e.object), is_covered, in);
+  }
+
+  Origins step(const syntax::ReadElement& e, const syntax::Expr&, syntax::MethodId in) {
+    return loaded(kElements, value(e.array), false, in);
+  }
+
+  Origins step(const syntax::WriteField& e, const syntax::Expr&, syntax::MethodId in) {
+    const syntax::ClassId owner = program_[in].owner;
+    if (!e.of_class && e.variable == "this" && is_outer(owner, e.slot)) {
+      add(fields_[e.field], value(e.value));
+      for (const syntax::ClassId inner : program_[owner].concrete)
+        add(inner_[inner], (value(e.value) & (kNew | kInnerOfNew)) != 0 ? kInnerOfNew : 0);
+      return value(e.value);
+    }
+    // The invariant covers the nodes that it follows, and an inner object that it reads is part of a structure.
+    const bool is_read = !e.of_class && read_.contains(e.field);
+    const Origins covered = is_read ? kInnerOfNew | (links_.empty() ? 0 : kNew) : 0;
+    return stored(e.field, e.of_class ? 0 : local(in, e.object), value(e.value), covered, in);
+  }
+
+  Origins step(const syntax::WriteElement& e, const syntax::Expr&, syntax::MethodId in) {
+    return stored(kElements, local(in, e.array), value(e.value), 0, in);
+  }
+
+  Origins step(const syntax::Throw& e, const syntax::Expr&, syntax::MethodId) {
+    hand_out(value(e.value));
+    return 0;
+  }
+
+  Origins step(const syntax::Invoke& e, const syntax::Expr&, syntax::MethodId in) {
+    if (is_skipped(e.target, in)) return 0;
+    const syntax::Method& declared = program_[e.target];
+    Origins result = 0;
+    // A callback or an object of a library may keep its arguments.
+    if (declared.kind == syntax::Method::Kind::abstract || (declared.is_library && !e.of_class))
+      for (const syntax::ExprId argument : e.arguments) hand_out(value(argument));
+    for (const syntax::MethodId m : syntax::targets_of(program_, e)) {
+      std::vector<Origins>& locals = reach(m).locals;
+      if (!e.of_class) add(locals[0], value(e.object));
+      for (std::size_t i = 0; i < e.arguments.size(); ++i)
+        add(locals.at(i + 1), value(e.arguments[i]));
+      result |= value(program_[m].body);
+    }
+    return result;
+  }
+
+  /// The assumptions, the assertions and the initializers of classes are not the method's work.
+  [[nodiscard]] bool is_skipped(syntax::MethodId callee, syntax::MethodId in) const {
+    if (program_[in].role == syntax::Method::Role::wrapper &&
+        (std::ranges::count(invariants_, callee) > 0 || syntax::implied_by(program_[callee])))
+      return true;
+    return program_.is_from_class_files() &&
+           lower::role_by_name(program_[callee].name) == lower::MethodRole::initialiser;
+  }
+
+  /// A library passes objects as `Object`, and knows no field of the class.
+  [[nodiscard]] bool is_of_other(const std::string& field, Origins holder,
+                                 syntax::MethodId in) const {
+    const Origins others = program_[in].is_library ? kPartOfOther : kPartOfOther | kOther;
+    return read_.contains(field) && (holder & others) != 0;
+  }
+
+  Origins loaded(const std::string& field, Origins holder, bool is_covered, syntax::MethodId in) {
+    const bool is_own = read_.contains(field) && (holder & (kUnknown | kOther)) == 0;
+    return fields_[field] | (is_own ? 0 : kUnknown) | (is_own && is_covered ? 0 : kOther) |
+           (is_of_other(field, holder, in) ? kPartOfOther : 0);
+  }
+
+  Origins stored(const std::string& field, Origins holder, Origins what, Origins covered,
+                 syntax::MethodId in) {
+    may_break_ |= is_of_other(field, holder, in);
+    hand_out(what & ~covered);
+    add(fields_[field], what);
+    return what;
+  }
+
+  void hand_out(Origins what) { may_break_ |= (what & (kNew | kInnerOfNew)) != 0; }
+
+  const report::FrontEnd& source_;
+  const syntax::Program& program_;
+  const std::vector<syntax::MethodId> invariants_;
+  syntax::ClassId of_;
+  const std::set<std::string>& read_;
+  std::set<std::string> links_;  // along which the invariant reaches further objects of the class
+  std::map<syntax::MethodId, Reached> methods_;
+  std::vector<Origins> values_;  // by expression
+  std::map<std::string, Origins> fields_;
+  std::map<syntax::ClassId, Origins> inner_;
+  bool has_grown_ = false, may_break_ = false;
+};
+
+}  // namespace
+
+bool may_break_other_objects(const report::FrontEnd& source, syntax::MethodId invariant,
+                             syntax::ClassId of, const std::set<std::string>& read) {
+  return OtherObjects(source, invariant, of, read).may_break();
+}
+
+}  // namespace heapsum::check
