@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A search tree that refuses a null key by a NullPointerException, and whose checker has a helper that reads an enum.
+// A search tree that refuses a null key by a NullPointerException, and has a checker whose helper reads an enum.
 import java.util.Objects;
 
 public class Lookup<K extends Comparable<K>> {
@@ -13,7 +13,8 @@ public class Lookup<K extends Comparable<K>> {
 
   private Node<K> root;
 
-  boolean valid() { return !isDead(root) && depth(root, null, null) >= 0; }
+  boolean valid() { return depth(root, null, null) >= 0; }
+  boolean isLive() { return !isDead(root) && depth(root, null, null) >= 0; }
 
   private boolean isDead(Node<K> n) { return n != null && n.mark == Mark.DEAD; }
 

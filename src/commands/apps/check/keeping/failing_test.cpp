@@ -109,8 +109,10 @@ bool TestWatch::is_pass(syntax::MethodId m) {
     const syntax::Node& node = program_[e].node;
     const auto* jump = std::get_if<syntax::Goto>(&node);
     const auto* call = std::get_if<syntax::Invoke>(&node);
+    // The initializer of a class seems to call itself, and takes no node.
     return std::holds_alternative<syntax::While>(node) || (jump != nullptr && jump->back) ||
            (call != nullptr && !program_[call->target].is_library &&
+            (!call->of_class || !call->arguments.empty()) &&
             syntax::reached_methods(program_, program_[call->target].body).contains(call->target));
   };
   return known->second =

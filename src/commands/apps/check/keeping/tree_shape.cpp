@@ -21,24 +21,25 @@ class Variety {
         syntax::descent_of(program, syntax::named_invariants(program), {});
     const std::set<std::string> walked =
         syntax::field_use(program, syntax::reached_code(program, program[tree].body)).reads;
-    std::ranges::copy_if(descent.links, std::back_inserter(links_), [&](const syntax::FieldOf& f) {
-      return walked.contains(syntax::field(program, f.first, f.second).name);
-    });
-    unused_ = links_;
+    const auto is_walked = [&](const syntax::FieldOf& f) {
+      return f.first != program.statics &&
+             walked.contains(syntax::field(program, f.first, f.second).name);
+    };
+    std::ranges::copy_if(descent.links, std::back_inserter(links_), is_walked);
+    for (const syntax::FieldOf& link : links_) {
+      unused_.emplace_back(std::nullopt, link);
+      for (const syntax::FieldOf& root : descent.roots)
+        if (is_walked(root)) unused_.emplace_back(root, link);
+    }
     has_sentinel_ = descent.end.has_value();
   }
 
   void add(const semantics::InputHeap& input) {
     sizes_.insert(nodes_in(program_, input));
-    for (const semantics::InputHeap::Object& node : input.objects)
-      std::erase_if(unused_, [&](const syntax::FieldOf& link) {
-        const semantics::InputHeap::Object* child = behind(input, node, link);
-        // The invariant does not read the links of a sentinel.
-        const auto is_set = [&](const syntax::FieldOf& next) {
-          const semantics::InputHeap::Object* below = behind(input, *child, next);
-          return below != nullptr && below != child;
-        };
-        return child != nullptr && (!has_sentinel_ || std::ranges::any_of(links_, is_set));
+    for (const Object& holder : input.objects)
+      std::erase_if(unused_, [&](const auto& pair) {
+        return is_used_below(input, pair.first ? behind(input, holder, *pair.first) : &holder,
+                             pair.second);
       });
   }
 
@@ -47,16 +48,42 @@ class Variety {
   }
 
  private:
-  [[nodiscard]] const semantics::InputHeap::Object* behind(const semantics::InputHeap& input,
-                                                           const semantics::InputHeap::Object& node,
-                                                           const syntax::FieldOf& link) const {
+  using Object = semantics::InputHeap::Object;
+
+  [[nodiscard]] const Object* behind(const semantics::InputHeap& input, const Object& node,
+                                     const syntax::FieldOf& link) const {
     if (!syntax::is_subclass(program_, node.of, link.first)) return nullptr;
     const auto* to = std::get_if<semantics::ObjectIndex>(&node.fields.at(link.second.index()));
     return to == nullptr ? nullptr : &input.objects.at(to->index());
   }
 
+  /// The invariant does not read the links of a sentinel.
+  [[nodiscard]] bool is_node(const semantics::InputHeap& input, const Object& object) const {
+    return !has_sentinel_ || std::ranges::any_of(links_, [&](const syntax::FieldOf& link) {
+      const Object* child = behind(input, object, link);
+      return child != nullptr && child != &object;
+    });
+  }
+
+  [[nodiscard]] bool is_used_below(const semantics::InputHeap& input, const Object* top,
+                                   const syntax::FieldOf& wanted) const {
+    std::set<const Object*> seen{nullptr};
+    for (std::vector open{top}; !open.empty();) {
+      const Object* node = open.back();
+      open.pop_back();
+      if (!seen.insert(node).second) continue;
+      for (const syntax::FieldOf& link : links_) {
+        const Object* child = open.emplace_back(behind(input, *node, link));
+        if (link == wanted && child != nullptr && is_node(input, *child)) return true;
+      }
+    }
+    return false;
+  }
+
   const syntax::Program& program_;
-  std::vector<syntax::FieldOf> links_, unused_;
+  std::vector<syntax::FieldOf> links_;
+  /// Each link must lead to a node somewhere, and below each root.
+  std::vector<std::pair<std::optional<syntax::FieldOf>, syntax::FieldOf>> unused_;
   std::set<std::size_t> sizes_;
   bool has_sentinel_ = false;
 };

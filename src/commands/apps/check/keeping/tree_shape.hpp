@@ -9,7 +9,7 @@
 
 namespace heapsum::check {
 
-/// Returns a gap unless a brief search finds valid inputs that use each link, and whose numbers of nodes differ by two.
+/// Returns a gap unless a brief search finds valid inputs that use each link below each root, and whose numbers of nodes differ by two.
 /// Does nothing without that option.
 std::optional<report::Gap> doubt_of_tree_shape(const task::Task& task);
 
