@@ -17,9 +17,10 @@ std::string_view risk_of(const report::Defect& d, const Assessment& method) {
   if (method.rests_on_states) return {};
   // A proof leaves out the source locations of defects, whoever calls them and with whatever arguments.
   if (!method.is_proved) return {};
-  // The proof on trees covers the calls without that null apart from those with it.
-  if (d.label == Label::null_argument && !d.kept.refusal.empty() && method.induction &&
-      method.induction->is_on_trees)
+  // The proof on trees covers the calls without that null apart from those with it. It takes a library's throw only if one call
+  // leads there.
+  if ((d.label == Label::null_argument || d.thrown_at) && !d.kept.refusal.empty() &&
+      method.induction && method.induction->is_on_trees)
     return {};
   if (!d.is_known && d.label == Label::null_argument)
     return "may fail without a null argument beyond the bounds";

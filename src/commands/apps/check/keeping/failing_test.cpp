@@ -104,20 +104,22 @@ void TestWatch::fails(OutcomeKind kind, ExprId at) {
 bool TestWatch::is_pass(syntax::MethodId m) {
   const auto [known, is_new] = passes_.try_emplace(m);
   if (!is_new) return known->second;
+  // A call back to a method that is being examined is a recursion.
+  known->second = true;
   const auto repeats = [&](ExprId e) {
-    if (!source_.is_users(e)) return false;
     const syntax::Node& node = program_[e].node;
     const auto* jump = std::get_if<syntax::Goto>(&node);
     const auto* call = std::get_if<syntax::Invoke>(&node);
-    // The initializer of a class seems to call itself, and takes no node.
-    return std::holds_alternative<syntax::While>(node) || (jump != nullptr && jump->back) ||
-           (call != nullptr && !program_[call->target].is_library &&
-            (!call->of_class || !call->arguments.empty()) &&
-            syntax::reached_methods(program_, program_[call->target].body).contains(call->target));
+    if (call == nullptr)
+      return std::holds_alternative<syntax::While>(node) || (jump != nullptr && jump->back);
+    // A static method without arguments, such as the initializer of a class, gets no node.
+    return (!call->of_class || !call->arguments.empty()) &&
+           std::ranges::any_of(syntax::targets_of(program_, *call),
+                               [&](syntax::MethodId callee) { return is_pass(callee); });
   };
   return known->second =
              !program_[m].is_library &&
-             std::ranges::any_of(syntax::reached_code(program_, program_[m].body), repeats);
+             std::ranges::any_of(syntax::subexpressions(program_, program_[m].body), repeats);
 }
 
 Location TestWatch::node_at(const Config& c, ExprId at) const {

@@ -31,6 +31,8 @@ std::optional<unfold::TreeTask> with_known_failures(const syntax::Program& progr
     if (!failure.expression) return std::nullopt;
     const syntax::ExprId at(failure.expression->at);
     const report::Defect& d = failure.defect;
+    // A library's throw stands for one call only where it was found to refuse that call.
+    if (d.thrown_at && d.kept.refusal.empty()) return std::nullopt;
     const bool is_of_null = d.kept.refusal == kNullArgument;
     if (!is_of_null && !std::holds_alternative<syntax::Throw>(program[at].node))
       return std::nullopt;
