@@ -47,15 +47,16 @@ TEST_P(ReleaseReview, EachInputHasItsRightAnswer) {
 
 INSTANTIATE_TEST_SUITE_P(
     Kinds, ReleaseReview,
-    ::testing::Values("keeping_handles", "keeping_keys", "keeping_nulls", "keeping_passes",
-                      "keeping_results", "keeping_sentinels", "keeping_shapes", "keeping_statics",
-                      "keeping_texts", "keeping_walks", "callers_handles", "repairs_bounds",
-                      "repairs_enums", "repairs_handles", "repairs_holders", "repairs_included",
-                      "repairs_keys", "repairs_nulls", "repairs_options", "repairs_outputs",
-                      "repairs_passes", "repairs_piles", "repairs_poms", "repairs_shapes",
-                      "repairs_tables", "objects_handles", "objects_holders", "objects_keys",
-                      "objects_nulls", "objects_outputs", "objects_passes", "objects_poms",
-                      "objects_shapes", "objects_refusals"),
+    ::testing::Values(
+        "keeping_handles", "keeping_keys", "keeping_nulls", "keeping_passes", "keeping_results",
+        "keeping_sentinels", "keeping_shapes", "keeping_statics", "keeping_texts", "keeping_walks",
+        "callers_handles", "repairs_bounds", "repairs_enums", "repairs_handles", "repairs_holders",
+        "repairs_included", "repairs_keys", "repairs_nulls", "repairs_options", "repairs_outputs",
+        "repairs_passes", "repairs_piles", "repairs_poms", "repairs_shapes", "repairs_tables",
+        "objects_handles", "objects_holders", "objects_keys", "objects_nulls", "objects_outputs",
+        "objects_passes", "objects_poms", "objects_shapes", "objects_refusals", "owners_bounds",
+        "owners_entries", "owners_handles", "owners_holders", "owners_idioms", "owners_keys",
+        "owners_nulls", "owners_parts", "owners_refusals", "owners_shapes", "owners_statics"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

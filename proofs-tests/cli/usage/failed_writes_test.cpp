@@ -147,7 +147,9 @@ TEST_F(Writes, OfScanReplaceOnlyTestsThatNobodyEdited) {
 
 TEST_F(Writes, AScanWithoutACallIsInconclusiveAndKeepsTheBaseline) {
   HS_NEEDS_JDK();
-  write("known", "old");
+  ASSERT_EQ(run("heapsum scan Div.java --write-baseline known --max-work 1000000; cp known old")
+                .exit_code,
+            0);
   write("Shut.java", "public class Shut { private Shut() {} public int one() { return 1; } }");
   const std::string scan = "heapsum scan --write-baseline known --max-work ";
   write("Slow.java", "class Slow { static void spin() { for (int i = 0; i < 9999; i++) {} } }");
@@ -158,7 +160,7 @@ TEST_F(Writes, AScanWithoutACallIsInconclusiveAndKeepsTheBaseline) {
                " -d new Div.java && printf Z | dd of=new/Div.class bs=1 seek=7 conv=notrunc && " +
                scan + "1000000 new"),
            5, "Div needs Java 46"));
-  EXPECT_EQ(run("cat known").out, "old");
+  EXPECT_EQ(run("cmp known old").exit_code, 0);
 }
 
 }  // namespace

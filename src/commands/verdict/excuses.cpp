@@ -17,8 +17,7 @@ std::string_view risk_of(const report::Defect& d, const Assessment& method) {
   if (method.rests_on_states) return {};
   // A proof leaves out the source locations of defects, whoever calls them and with whatever arguments.
   if (!method.is_proved) return {};
-  // The proof on trees covers the calls without that null apart from those with it. It takes a library's throw only if one call
-  // leads there.
+  // The proof on trees covers the calls without that null apart from those with it. It treats a library's throw alike.
   if ((d.label == Label::null_argument || d.thrown_at) && !d.kept.refusal.empty() &&
       method.induction && method.induction->is_on_trees)
     return {};

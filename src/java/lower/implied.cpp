@@ -93,19 +93,33 @@ class JavaImplier {
   [[nodiscard]] bool stores_unasserted_keys() const { return stores_unasserted_keys_; }
 
  private:
-  /// A new node has null for its key.
+  /// A node that the method links may be new, or may come from anywhere, and then has any key.
   [[nodiscard]] bool may_store(const std::vector<FieldOf>& keys) const {
     const syntax::Program& program = implier_.checked();
-    const std::vector<syntax::ExprId> code =
-        syntax::reached_code(program, program[program.entry].body);
-    const std::set<std::string> written = syntax::field_use(program, code).writes;
-    return std::ranges::any_of(keys, [&](const FieldOf& key) {
-      return written.contains(implier_.name_of(key).second) ||
-             std::ranges::any_of(code, [&](syntax::ExprId e) {
-               const auto* made = std::get_if<syntax::New>(&program[e].node);
-               return made != nullptr && syntax::is_subclass(program, made->of, key.first);
-             });
-    });
+    const syntax::Descent& descent = implier_.descent();
+    std::set<std::string> links;
+    for (const auto* fields : {&descent.links, &descent.roots})
+      for (const FieldOf& f : *fields) links.insert(implier_.name_of(f).second);
+    // A generated call around a read only assumes facts of it.
+    const auto is_linked = [&](syntax::ExprId e) {
+      while (const auto* call = std::get_if<syntax::Invoke>(&program[e].node)) {
+        if (!call->of_class || !program[call->target].is_library || call->arguments.empty()) break;
+        e = call->arguments[0];
+      }
+      const auto* read = std::get_if<syntax::ReadField>(&program[e].node);
+      return read != nullptr ? links.contains(read->field)
+                             : std::holds_alternative<syntax::Null>(program[e].node);
+    };
+    const auto stores = [&](syntax::ExprId e) {
+      const auto* write = std::get_if<syntax::WriteField>(&program[e].node);
+      const auto is_written = [&](const FieldOf& key) {
+        return implier_.name_of(key).second == write->field;
+      };
+      return write != nullptr && (std::ranges::any_of(keys, is_written) ||
+                                  (links.contains(write->field) && !is_linked(write->value)));
+    };
+    return !keys.empty() &&
+           std::ranges::any_of(syntax::reached_code(program, program[program.entry].body), stores);
   }
 
   [[nodiscard]] const classfile::Field* declaration_of(const FieldOf& f) const {

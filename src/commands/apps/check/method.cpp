@@ -200,7 +200,8 @@ class MethodRun {
 
   void add_gaps_of_program() {
     if (auto gap = doubt_of_tree_shape(task_)) searched_.gaps.push_back(*std::move(gap));
-    if (auto gap = unasserted_objects(task_.target)) searched_.gaps.push_back(*std::move(gap));
+    if (auto gap = unasserted_objects(task_.target, !ledger_.failures().empty()))
+      searched_.gaps.push_back(*std::move(gap));
     const std::vector<std::string> lasting = programs::gaps_beside_stubs(task_.target);
     const std::vector<std::string> unread = statics_of_doomed(task_);
     for (std::string& reason : task::reasons_of_program(task_)) {

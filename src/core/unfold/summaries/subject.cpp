@@ -137,7 +137,7 @@ Subject::Subject(TreeTask of, const Limits& limits, Costs& costs)
       keeps(syntax::keeps_invariants(program)) {
   facts.add(logic.name_classes_of_any_object());
   std::erase_if(task.refusals, [&](const auto& refusal) {
-    return refusal.second != Refusal::on_null_argument &&
+    return is_one_of<syntax::Throw>(program[refusal.first].node) &&
            !only_builds_exception(*this, refusal.first);
   });
   drop_facts_with_marks();

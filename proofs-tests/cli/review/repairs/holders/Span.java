@@ -17,6 +17,8 @@ public class Span implements Cloneable {
 
   boolean valid() { return from <= to; }
 
+  public void extend() { if (to < 100) to++; }
+
   private Span reversed() {
     Span s = new Span();
     s.from = to;

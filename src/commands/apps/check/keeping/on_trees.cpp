@@ -31,14 +31,15 @@ std::optional<unfold::TreeTask> with_known_failures(const syntax::Program& progr
     if (!failure.expression) return std::nullopt;
     const syntax::ExprId at(failure.expression->at);
     const report::Defect& d = failure.defect;
-    // A library's throw stands for one call only where it was found to refuse that call.
-    if (d.thrown_at && d.kept.refusal.empty()) return std::nullopt;
-    const bool is_of_null = d.kept.refusal == kNullArgument;
+    // A method such as requireNonNull also serves as an assertion, so it may throw only for a null argument.
+    if (d.thrown_at && (d.kept.refusal.empty() || d.cause->null_arguments.empty()))
+      return std::nullopt;
+    const bool is_of_null = d.kept.refusal == kNullArgument || d.thrown_at;
     if (!is_of_null && !std::holds_alternative<syntax::Throw>(program[at].node))
       return std::nullopt;
     unfold::Refusal& refusal =
         task.refusals.try_emplace(at, is_of_null ? on_null_argument : on_any_input).first->second;
-    if (d.kept.refusal == kOnlyWhenEmpty) refusal = on_empty_input;
+    if (d.kept.refusal == kOnlyWhenEmpty && !is_of_null) refusal = on_empty_input;
     for (const std::size_t i : is_of_null ? d.cause->null_arguments : std::vector<std::size_t>{})
       task.null_arguments.insert(i + 1);
   }
@@ -183,7 +184,7 @@ std::optional<verdict::Proved> proof_on_trees(const task::Task& task,
   evidence.induction = described(proof.value(), task.target, *source);
   add_passes(subject->plan, *source, evidence.induction);
   for (const auto& [at, refusal] : subject->refusals)
-    evidence.open.insert(obligation_at({refusal == unfold::Refusal::on_null_argument
+    evidence.open.insert(obligation_at({!std::holds_alternative<syntax::Throw>(program[at].node)
                                             ? semantics::OutcomeKind::null_dereference
                                             : semantics::OutcomeKind::exception,
                                         at}));

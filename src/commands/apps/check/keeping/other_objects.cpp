@@ -13,31 +13,41 @@
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/syntax/reach.hpp>
 
+#include "owners.hpp"
+
 namespace heapsum::check {
 namespace {
 
 class OtherObjects {
  public:
-  OtherObjects(const report::FrontEnd& source, syntax::MethodId invariant, syntax::ClassId of,
-               const std::set<std::string>& read)
+  OtherObjects(const report::FrontEnd& source, const KeptClass& kept)
       : source_(source),
         program_(source.program()),
         invariants_(syntax::invariant_methods(program_)),
-        of_(of),
-        read_(read),
+        of_(kept.of),
+        read_(kept.read),
+        owners_(owner_fields(program_, kept.invariant, of_)),
         values_(program_.exprs.size()) {
-    for (const auto& [holder, slot] : syntax::descent_of(program_, {invariant}, {}).links)
+    const syntax::Descent descent = syntax::descent_of(program_, {kept.invariant}, {});
+    for (const auto& [holder, slot] : descent.links)
       if (const syntax::Field& f = syntax::field(program_, holder, slot);
-          syntax::is_subclass(program_, holder, of) || syntax::is_subclass(program_, of, holder))
+          syntax::is_subclass(program_, holder, of_) || syntax::is_subclass(program_, of_, holder))
         if (may_be_one(f.type.resolved)) links_.insert(f.name);
-    enter(invariant);
+    for (const syntax::ExprId e : syntax::reached_code(program_, program_[kept.invariant].body))
+      if (const auto* read = std::get_if<syntax::ReadField>(&program_[e].node);
+          read != nullptr && read->of_class && read_.contains(read->field))
+        statics_.insert(read->slot);
+    enter(kept.invariant);
   }
 
-  bool may_break() && {
+  bool may_break(bool has_failure) && {
     while (std::exchange(has_grown_, false) && !may_break_)
       for (auto& [id, method] : methods_)
         for (const syntax::ExprId e : method.code | std::views::reverse) follow(e, id);
-    return may_break_ || (values_[program_[program_.entry].body.index()] & kInnerOfNew) != 0;
+    handed_out_ |= value(program_[program_.entry].body) & kInnerOfNew;
+    const Origins unasserted =
+        kNew | kInnerOfNew | (writes_link_ ? kLinked : 0) | (has_failure ? kUnfinished : 0);
+    return may_break_ || (handed_out_ & unasserted) != 0;
   }
 
  private:
@@ -45,14 +55,18 @@ class OtherObjects {
   using Origins = unsigned;
   static constexpr Origins kNew = 1;         // of the class
   static constexpr Origins kInnerOfNew = 2;  // its outer object is such a one
-  static constexpr Origins kUnknown = 4;     // an input that is no part of an asserted object
-  static constexpr Origins kOther = 8;       // an input of the class that is not asserted
-  static constexpr Origins kPartOfOther = 16;
+  static constexpr Origins kUnfinished = 4;  // the entry is its constructor, and may throw
+  static constexpr Origins kLinked = 8;      // of the class, and asserted only while it is linked
+  static constexpr Origins kUnknown = 16;    // an input that is no part of an asserted object
+  static constexpr Origins kGiven = 32;      // such a one that the caller passes
+  static constexpr Origins kOther = 64;      // an input of the class that is not asserted
+  static constexpr Origins kPartOfOther = 128;
   static constexpr const char* kElements = "[]";
 
   struct Reached {
     std::vector<syntax::ExprId> code;
     std::vector<Origins> locals;
+    std::map<syntax::LocalSlot, std::set<syntax::ExprId>> where_owned{};  // of parameters
   };
 
   void enter(syntax::MethodId invariant) {
@@ -67,7 +81,7 @@ class OtherObjects {
     std::vector<Origins>& locals = reach(program_.entry).locals;
     for (std::size_t slot = 0; slot <= entry.parameters.size(); ++slot)
       if (!asserted.contains(slot == 0 ? "this" : entry.parameters[slot - 1].name))
-        locals[slot] = kUnknown | kOther;
+        locals[slot] = kUnknown | kGiven | kOther;
   }
 
   Reached& reach(syntax::MethodId m) {
@@ -76,6 +90,9 @@ class OtherObjects {
       at->second = {syntax::subexpressions(program_, program_[m].body),
                     std::vector<Origins>(std::max<std::size_t>(program_[m].locals,
                                                                program_[m].parameters.size() + 1))};
+      for (std::size_t i = 1; i <= program_[m].parameters.size() && !owners_.empty(); ++i)
+        at->second.where_owned.emplace(
+            i, behind_test_of_owner(program_, m, syntax::LocalSlot(i), owners_));
       has_grown_ = true;
     }
     return at->second;
@@ -103,14 +120,25 @@ class OtherObjects {
 
   void follow(syntax::ExprId e, syntax::MethodId in) {
     const syntax::Expr& expr = program_[e];
+    current_ = e;
     const Origins found =
         std::visit([&](const auto& node) { return step(node, expr, in); }, expr.node);
     if (expr.type.is_reference())
-      add(values_[e.index()], may_be_one(expr.type) ? found : found & ~(kNew | kOther));
+      add(values_[e.index()],
+          may_be_one(expr.type) ? found : found & ~(kNew | kUnfinished | kLinked | kOther));
   }
 
   Origins& local(syntax::MethodId in, syntax::LocalSlot slot) {
     return methods_.at(in).locals.at(slot.index());
+  }
+
+  /// Returns what the variable holds at the current expression.
+  Origins held(syntax::MethodId in, syntax::LocalSlot slot) {
+    const auto& owned = methods_.at(in).where_owned;
+    const auto at = owned.find(slot);
+    const bool is_owned = at != owned.end() && at->second.contains(current_) &&
+                          (local(in, syntax::LocalSlot(0U)) & kOther) == 0;
+    return local(in, slot) & ~(is_owned ? kUnknown | kGiven : 0);
   }
 
   template <typename Node>
@@ -125,7 +153,7 @@ class OtherObjects {
   }
 
   Origins step(const syntax::Variable& e, const syntax::Expr&, syntax::MethodId in) {
-    return e.slot.index() < methods_.at(in).locals.size() ? local(in, e.slot) : 0;
+    return e.slot.index() < methods_.at(in).locals.size() ? held(in, e.slot) : 0;
   }
 
   Origins step(const syntax::Let& e, const syntax::Expr&, syntax::MethodId in) {
@@ -140,13 +168,19 @@ class OtherObjects {
 
   /// A wrapper allocates the object of a constructor that is the entry.
   Origins step(const syntax::New& e, const syntax::Expr&, syntax::MethodId in) {
-    if (program_[in].role == syntax::Method::Role::wrapper) return 0;
+    if (program_[in].role == syntax::Method::Role::wrapper) return kUnfinished;
     return (syntax::is_subclass(program_, e.of, of_) ? kNew : 0) | inner_[e.of];
   }
 
   Origins step(const syntax::ReadField& e, const syntax::Expr& whole, syntax::MethodId in) {
     const syntax::Type holder = program_[e.object].type;
-    if (e.of_class || holder.kind != syntax::Type::Kind::object) return kUnknown | kOther;
+    if (e.of_class || holder.kind != syntax::Type::Kind::object) {
+      // All objects share a static table. A sentinel has an implied invariant instead.
+      const bool is_shared = statics_.contains(e.slot) &&
+                             whole.type.kind == syntax::Type::Kind::object &&
+                             !syntax::is_linked_class(program_, whole.type.of);
+      return kUnknown | kOther | (is_shared ? kPartOfOther : 0);
+    }
     if (is_outer(holder.of, e.slot))
       return fields_[e.field] | ((value(e.object) & kUnknown) != 0 ? kUnknown | kOther : 0);
     const bool is_covered = links_.contains(e.field) && may_be_one(whole.type);
@@ -165,14 +199,21 @@ class OtherObjects {
         add(inner_[inner], (value(e.value) & (kNew | kInnerOfNew)) != 0 ? kInnerOfNew : 0);
       return value(e.value);
     }
+    if (e.of_class) {
+      may_break_ |= statics_.contains(e.slot) && source_.is_users(current_) &&
+                    !program_[in].is_library && program_[in].role != syntax::Method::Role::wrapper;
+      hand_out(value(e.value));
+      return value(e.value);
+    }
     // The invariant covers the nodes that it follows, and an inner object that it reads is part of a structure.
-    const bool is_read = !e.of_class && read_.contains(e.field);
-    const Origins covered = is_read ? kInnerOfNew | (links_.empty() ? 0 : kNew) : 0;
-    return stored(e.field, e.of_class ? 0 : local(in, e.object), value(e.value), covered, in);
+    const bool is_link = links_.contains(e.field);
+    writes_link_ |= is_link;
+    const Origins what = value(e.value) & ~(read_.contains(e.field) ? kInnerOfNew : 0);
+    return stored(e.field, held(in, e.object), what, is_link ? kNew | kLinked : 0, in);
   }
 
   Origins step(const syntax::WriteElement& e, const syntax::Expr&, syntax::MethodId in) {
-    return stored(kElements, local(in, e.array), value(e.value), 0, in);
+    return stored(kElements, held(in, e.array), value(e.value), 0, in);
   }
 
   Origins step(const syntax::Throw& e, const syntax::Expr&, syntax::MethodId) {
@@ -181,6 +222,8 @@ class OtherObjects {
   }
 
   Origins step(const syntax::Invoke& e, const syntax::Expr&, syntax::MethodId in) {
+    if (const syntax::ExprId same = without_facts(program_, current_); same != current_)
+      return value(same);
     if (is_skipped(e.target, in)) return 0;
     const syntax::Method& declared = program_[e.target];
     Origins result = 0;
@@ -207,46 +250,50 @@ class OtherObjects {
   }
 
   /// A library passes objects as `Object`, and knows no field of the class.
-  [[nodiscard]] bool is_of_other(const std::string& field, Origins holder,
-                                 syntax::MethodId in) const {
-    const Origins others = program_[in].is_library ? kPartOfOther : kPartOfOther | kOther;
-    return read_.contains(field) && (holder & others) != 0;
+  [[nodiscard]] bool is_of_other(Origins holder, syntax::MethodId in) const {
+    return (holder & (program_[in].is_library ? kPartOfOther : kPartOfOther | kOther)) != 0;
   }
 
-  Origins loaded(const std::string& field, Origins holder, bool is_covered, syntax::MethodId in) {
+  Origins loaded(const std::string& field, Origins holder, bool is_link, syntax::MethodId in) {
     const bool is_own = read_.contains(field) && (holder & (kUnknown | kOther)) == 0;
-    return fields_[field] | (is_own ? 0 : kUnknown) | (is_own && is_covered ? 0 : kOther) |
-           (is_of_other(field, holder, in) ? kPartOfOther : 0);
+    return fields_[field] | (is_own ? 0 : kUnknown) | (is_own && is_link ? kLinked : kOther) |
+           (holder & kGiven) | (is_of_other(holder, in) ? kPartOfOther : 0);
   }
 
+  /// A given node that knows its owner may be part of another object. An object under construction may be stored in its own parts.
   Origins stored(const std::string& field, Origins holder, Origins what, Origins covered,
                  syntax::MethodId in) {
-    may_break_ |= is_of_other(field, holder, in);
-    hand_out(what & ~covered);
+    may_break_ |= read_.contains(field) &&
+                  (is_of_other(holder, in) || ((holder & kGiven) != 0 && !owners_.empty()));
+    hand_out(what & ~covered & ~((holder & kUnknown) == 0 ? kUnfinished : 0));
     add(fields_[field], what);
     return what;
   }
 
-  void hand_out(Origins what) { may_break_ |= (what & (kNew | kInnerOfNew)) != 0; }
+  void hand_out(Origins what) { handed_out_ |= what; }
 
   const report::FrontEnd& source_;
   const syntax::Program& program_;
   const std::vector<syntax::MethodId> invariants_;
   syntax::ClassId of_;
   const std::set<std::string>& read_;
+  const std::set<std::string> owners_;
+  std::set<syntax::FieldSlot> statics_;  // that the invariant reads
   std::set<std::string> links_;  // along which the invariant reaches further objects of the class
   std::map<syntax::MethodId, Reached> methods_;
   std::vector<Origins> values_;  // by expression
   std::map<std::string, Origins> fields_;
   std::map<syntax::ClassId, Origins> inner_;
-  bool has_grown_ = false, may_break_ = false;
+  syntax::ExprId current_{};
+  Origins handed_out_ = 0;
+  bool has_grown_ = false, may_break_ = false, writes_link_ = false;
 };
 
 }  // namespace
 
-bool may_break_other_objects(const report::FrontEnd& source, syntax::MethodId invariant,
-                             syntax::ClassId of, const std::set<std::string>& read) {
-  return OtherObjects(source, invariant, of, read).may_break();
+bool may_break_other_objects(const report::FrontEnd& source, const KeptClass& kept,
+                             bool has_failure) {
+  return OtherObjects(source, kept).may_break(has_failure);
 }
 
 }  // namespace heapsum::check

@@ -10,9 +10,15 @@
 
 namespace heapsum::check {
 
-/// Returns whether the entry may hand out a new object of the class other than as its result, or may write one of the `read`
-/// fields in an object of the class that is not asserted, or in a part of it.
-bool may_break_other_objects(const report::FrontEnd& source, syntax::MethodId invariant,
-                             syntax::ClassId of, const std::set<std::string>& read);
+struct KeptClass {
+  syntax::ClassId of;
+  syntax::MethodId invariant;
+  std::set<std::string> read;  // the fields that the invariant reads
+};
+
+/// Returns whether the entry may hand out an object of the class that it has built or unlinked, other than as its result, or may
+/// write what the invariant reads in an object of the class that is not asserted, or in a part of it.
+bool may_break_other_objects(const report::FrontEnd& source, const KeptClass& kept,
+                             bool has_failure);
 
 }  // namespace heapsum::check

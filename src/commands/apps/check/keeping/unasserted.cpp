@@ -37,7 +37,7 @@ std::optional<syntax::ClassId> class_checked_by(const syntax::Method& invariant)
 
 }  // namespace
 
-std::optional<report::Gap> unasserted_objects(const programs::Target& target) {
+std::optional<report::Gap> unasserted_objects(const programs::Target& target, bool has_failure) {
   const syntax::Program& program = target.program;
   if (program.keeping.invariants.empty()) return std::nullopt;
   const std::vector<syntax::ExprId> code = code_that_changes(program);
@@ -61,7 +61,7 @@ std::optional<report::Gap> unasserted_objects(const programs::Target& target) {
           "it writes {}, which {} reads, and has no object of which that could be asserted",
           *field == "[]" ? "an array" : "the field " + *field, name));
     const std::optional<syntax::ClassId> of = class_checked_by(program[invariant]);
-    if (of && may_break_other_objects(*source, invariant, *of, read))
+    if (of && may_break_other_objects(*source, {*of, invariant, read}, has_failure))
       return gap(fmt::format("it may build or change another {}, of which {} is not asserted",
                              source->class_name(*of), name));
   }

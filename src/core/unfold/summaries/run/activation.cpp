@@ -205,8 +205,9 @@ void Activation::fail(const Site& site, const Expr& guard) {
   path_.at = site.where;
   const auto refusal = subject_.task.refusals.find(site.where);
   if (refusal == subject_.task.refusals.end() ||
-      site.kind != (refusal->second == Refusal::on_null_argument ? OutcomeKind::null_dereference
-                                                                 : OutcomeKind::exception) ||
+      site.kind != (std::holds_alternative<syntax::Throw>(subject_.program[site.where].node)
+                        ? OutcomeKind::exception
+                        : OutcomeKind::null_dereference) ||
       (!whole_ && refusal->second == Refusal::on_empty_input))
     return path_.fail_if(guard, site.kind == OutcomeKind::unsupported
                                     ? "code that is not supported may run"

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "owners.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+#include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/reach.hpp>
+
+namespace heapsum::check {
+namespace {
+
+struct ComparedField {
+  const syntax::ReadField* read;
+  syntax::ExprId with;
+};
+
+/// Lowering compares values of the type Object by a call.
+std::vector<ComparedField> compared_fields(const syntax::Program& program, syntax::ExprId test) {
+  const syntax::Node& node = program[test].node;
+  const auto* call = std::get_if<syntax::Invoke>(&node);
+  std::vector<syntax::ExprId> sides;
+  if (std::holds_alternative<syntax::Equal>(node)) sides = syntax::children(node);
+  if (call != nullptr && call->of_class && call->method == "is-same") sides = call->arguments;
+  std::vector<ComparedField> all;
+  for (std::size_t i = 0; sides.size() == 2 && i < 2; ++i)
+    if (const auto* read =
+            std::get_if<syntax::ReadField>(&program[without_facts(program, sides[i])].node))
+      all.push_back({read, without_facts(program, sides[1 - i])});
+  return all;
+}
+
+/// Returns the branch that is taken if the owner is another object; nothing if the test is not about the owner.
+std::optional<syntax::ExprId> branch_for_stranger(const syntax::Program& program,
+                                                  const syntax::If& choice,
+                                                  syntax::LocalSlot parameter,
+                                                  const std::set<std::string>& owners) {
+  const auto* negation = std::get_if<syntax::Not>(&program[choice.condition].node);
+  for (const auto& [read, with] :
+       compared_fields(program, negation != nullptr ? negation->operand : choice.condition)) {
+    const auto* node = std::get_if<syntax::Variable>(&program[read->object].node);
+    const auto* other = std::get_if<syntax::Variable>(&program[with].node);
+    if (!read->of_class && node != nullptr && node->slot == parameter &&
+        owners.contains(read->field) &&
+        (other != nullptr ? other->name == "this"
+                          : std::holds_alternative<syntax::Null>(program[with].node)))
+      return negation != nullptr ? choice.then_branch : choice.else_branch;
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+syntax::ExprId without_facts(const syntax::Program& program, syntax::ExprId e) {
+  while (const auto* call = std::get_if<syntax::Invoke>(&program[e].node)) {
+    const syntax::Method& m = program[call->target];
+    if (!call->of_class || !m.is_library || call->arguments.empty()) break;
+    const auto* steps = std::get_if<syntax::Begin>(&program[m.body].node);
+    const bool assumes = steps != nullptr && steps->body.size() == 2 &&
+                         std::holds_alternative<syntax::Assume>(program[steps->body[0]].node);
+    const auto* result =
+        std::get_if<syntax::Variable>(&program[assumes ? steps->body[1] : m.body].node);
+    if (result == nullptr || result->name != m.parameters[0].name) break;
+    e = call->arguments[0];
+  }
+  return e;
+}
+
+std::set<std::string> owner_fields(const syntax::Program& program, syntax::MethodId invariant,
+                                   syntax::ClassId of) {
+  std::set<std::string> all;
+  for (const syntax::ExprId e : syntax::reached_code(program, program[invariant].body))
+    for (const auto& [read, with] : compared_fields(program, e))
+      if (const syntax::Type type = program[with].type; !read->of_class &&
+                                                        type.kind == syntax::Type::Kind::object &&
+                                                        syntax::is_subclass(program, type.of, of))
+        all.insert(read->field);
+  return all;
+}
+
+std::set<syntax::ExprId> behind_test_of_owner(const syntax::Program& program, syntax::MethodId in,
+                                              syntax::LocalSlot parameter,
+                                              const std::set<std::string>& owners) {
+  const std::vector<syntax::ExprId> code = syntax::subexpressions(program, program[in].body);
+  if (std::ranges::any_of(code, [&](syntax::ExprId e) {
+        const auto* assign = std::get_if<syntax::Assign>(&program[e].node);
+        return assign != nullptr && assign->slot == parameter;
+      }))
+    return {};
+  std::set<syntax::ExprId> rest(code.begin(), code.end());
+  for (std::vector open{program[in].body}; !open.empty();) {
+    const syntax::ExprId e = open.back();
+    open.pop_back();
+    if (rest.erase(e) == 0) continue;
+    const syntax::Node& node = program[e].node;
+    const auto* choice = std::get_if<syntax::If>(&node);
+    if (const auto* jump = std::get_if<syntax::Goto>(&node))
+      open.push_back(
+          std::get<syntax::Blocks>(program[jump->blocks].node).blocks[jump->target].body);
+    else if (const auto* blocks = std::get_if<syntax::Blocks>(&node))
+      open.push_back(blocks->blocks.front().body);
+    else if (const auto branch = choice != nullptr
+                                     ? branch_for_stranger(program, *choice, parameter, owners)
+                                     : std::nullopt)
+      open.insert(open.end(), {choice->condition, *branch});
+    else
+      std::ranges::copy(syntax::children(node), std::back_inserter(open));
+  }
+  return rest;
+}
+
+}  // namespace heapsum::check

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// A node knows its owner if the invariant compares one of its fields with an object of the checked class.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include <heapsum/syntax/ast.hpp>
+
+namespace heapsum::check {
+
+/// Returns the argument if the expression calls a generated method that only assumes facts of it. Else returns the expression.
+syntax::ExprId without_facts(const syntax::Program& program, syntax::ExprId e);
+
+std::set<std::string> owner_fields(const syntax::Program& program, syntax::MethodId invariant,
+                                   syntax::ClassId of);
+
+/// Returns the expressions of the method that run only after a test has shown the owner of the parameter to be `this` or null.
+std::set<syntax::ExprId> behind_test_of_owner(const syntax::Program& program, syntax::MethodId in,
+                                              syntax::LocalSlot parameter,
+                                              const std::set<std::string>& owners);
+
+}  // namespace heapsum::check
