@@ -202,7 +202,8 @@ class Command(unittest.TestCase):
 
     def test_a_pass_is_measured_on_the_rows_that_run_it(self):
         (self.root / "src/commands/apps/check").mkdir(parents=True)
-        (self.root / "src/commands/apps/check/passes.hpp").write_text('task::Pass kA{"check:proof"}; task::Pass kB{"check:idle"};')
+        passes = self.root / "src/commands/apps/check/passes.hpp"
+        passes.write_text('task::Pass kA{"check:proof"}; task::Pass kB{"check:idle"};')
         said = self.gate(1, 0, "--without", "check:proof", "check:idle")
         self.assertIn(f"without check:proof: {ROW}\n  exit code 0, now 5\n  lost: A.m safe\n", said)
         self.assertIn("check:proof runs on 1 of 1 rows, and 1 need it", said)

@@ -15,7 +15,8 @@ DEFINITION = re.compile(r'task::Pass k\w+\{"([^"]+)"\}')
 
 
 def passes_in(root: Path) -> list[str]:
-    return [name for header in sorted(root.glob("src/commands/apps/*/passes.hpp")) for name in DEFINITION.findall(header.read_text())]
+    headers = sorted(root.glob("src/commands/apps/*/passes.hpp"))
+    return [name for header in headers for name in DEFINITION.findall(header.read_text())]
 
 
 @dataclass(frozen=True)

@@ -120,7 +120,7 @@ def tidy_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
     units = build_units(build)
     chosen: dict[int, Unit] = {}
     # A unit can have only one main.
-    programs = [file for file in files if file.is_relative_to(ROOT / "proofs-tests") and "\nint main(" in file.read_text()][1:]
+    programs = [file for file in files if "\nint main(" in file.read_text()][1:]
     for file in files:
         if file in programs:
             continue

@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-JAVA_BASE = [ROOT / "src/java/models/required", ROOT / "src/java/models/faster", ROOT / "proofs-tests/java/library"]  # they patch it
+# These patch the module java.base.
+JAVA_BASE = [ROOT / "src/java/models/required", ROOT / "src/java/models/faster", ROOT / "proofs-tests/java/library"]
 HELPER = ROOT / "src/java/jvm/helper"
 LIBRARY = ROOT / "src/java/projects/library"  # its classes use Any, which is in no folder of its package
 # The tests' own programs, with javac's options for each. All other Java in proofs-tests is input or stored output.

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Reads the samples of heapsum's meter (src/core/cli/budget/meter.hpp): time without a look at the budget, or without counted work."""
+"""Reads the samples of heapsum's meter (src/core/cli/budget/meter.hpp).
+
+They show time without a look at the budget, or without counted work."""
 import re
 import subprocess
 from collections import Counter

@@ -56,7 +56,9 @@ INSTANTIATE_TEST_SUITE_P(
         "objects_handles", "objects_holders", "objects_keys", "objects_nulls", "objects_outputs",
         "objects_passes", "objects_poms", "objects_shapes", "objects_refusals", "owners_bounds",
         "owners_entries", "owners_handles", "owners_holders", "owners_idioms", "owners_keys",
-        "owners_nulls", "owners_parts", "owners_refusals", "owners_shapes", "owners_statics"),
+        "owners_nulls", "owners_parts", "owners_refusals", "owners_shapes", "owners_statics",
+        "nodes_constructors", "nodes_handles", "nodes_keys", "nodes_owners", "nodes_parts",
+        "nodes_refusals", "nodes_statics", "nodes_unlinked"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

@@ -162,7 +162,7 @@ const std::vector<Case> kCases = {
      "public long push(long n) { long oldest = last[2]; last[2] = last[1]; last[1] = last[0]; last[0] = n; return oldest; }\n"
      "public void forget() { last[1] = 0; } }", "s/last.1. = 0;//", "catches", 1, "AssertionError"},
 
-    {"CallbackThatReads", kDial, "s/at = to; \\(.*run();\\)/\\1 at = to;/", "bounded equiv old new --inputs built", 0, "s.at())"},
+    {"CallbackThatReads", kDial, R"(s/at = to; \(.*run();\)/\1 at = to;/)", "bounded equiv old new --inputs built", 0, "s.at())"},
     {"CallbackThatReadsTheSame", kDial, "s/if (bell != null) bell.run();/Runnable r = bell; if (r == null) return; r.run();/", "bounded equiv old new --inputs built", 0, "equivalent", "calls back"},
 };
 // clang-format on

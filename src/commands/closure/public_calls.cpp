@@ -2,7 +2,6 @@
 // The part of a surface that differs for --inputs built: it has only the public calls, and the invariants.
 #include <algorithm>
 
-
 #include "surface.hpp"
 
 namespace heapsum::closure {

@@ -34,8 +34,8 @@ std::string sentinel_invariant(const std::string& field) {
   return fmt::format("{}-{}", implied_name(Implied::sentinel), field);
 }
 
-std::optional<Implied> implied_by(std::string_view invariant) {
-  const std::string_view method = invariant.substr(invariant.rfind('.') + 1);
+std::optional<Implied> implied_by(std::string_view method) {
+  method = method.substr(method.rfind('.') + 1);
   for (const Implied kind : {Implied::tree, Implied::keys, Implied::elements, Implied::sentinel})
     if (method.starts_with(implied_name(kind))) return kind;
   return std::nullopt;
@@ -237,7 +237,8 @@ std::string Implier::add_sentinel(const FieldOf& f,
   const std::string name = name_of(f).second;
   const std::string value = resolver_(field(checked_, f.first, f.second).type.name,
                                       fmt::format("({} $ {})", initial.first, initial.second));
-  for (std::size_t e = 0, count = program_.exprs.size(); e < count; ++e) {
+  const std::size_t count = program_.exprs.size();  // the loop adds expressions
+  for (std::size_t e = 0; e < count; ++e) {
     const auto* write = std::get_if<WriteField>(&program_.exprs[e].node);
     const auto* read =
         write != nullptr ? std::get_if<ReadField>(&program_[write->value].node) : nullptr;
@@ -259,6 +260,7 @@ void Implier::assume_arguments(const std::vector<std::size_t>& parameters,
   const Method entry =
       program_[*declared_method(program_, program_.entry_class, program_.entry_method)];
   std::vector<ExprId> steps;
+  steps.reserve(parameters.size() + 1);
   where_ = program_[entry.body].where;
   for (const std::size_t i : parameters)
     steps.push_back(parsed(fmt::format("(assume (({0} = null) or ({0} instanceof {1})))",

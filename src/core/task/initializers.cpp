@@ -18,9 +18,8 @@ using syntax::Initial;
 
 class InitializerRuns {
  public:
-  InitializerRuns(const syntax::Program& program, syntax::Roles& roles,
-                  std::optional<syntax::FieldOf> end)
-      : program_(program), roles_(roles), end_(end) {}
+  InitializerRuns(syntax::Program program, syntax::Roles& roles, std::optional<syntax::FieldOf> end)
+      : program_(std::move(program)), roles_(roles), end_(std::move(end)) {}
 
   /// A run that reads nothing of the input, and nothing that changes later, is the same whenever it happens.
   void run(ExprId start, syntax::MethodId initializer) {

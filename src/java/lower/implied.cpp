@@ -100,23 +100,15 @@ class JavaImplier {
     std::set<std::string> links;
     for (const auto* fields : {&descent.links, &descent.roots})
       for (const FieldOf& f : *fields) links.insert(implier_.name_of(f).second);
-    // A generated call around a read only assumes facts of it.
-    const auto is_linked = [&](syntax::ExprId e) {
-      while (const auto* call = std::get_if<syntax::Invoke>(&program[e].node)) {
-        if (!call->of_class || !program[call->target].is_library || call->arguments.empty()) break;
-        e = call->arguments[0];
-      }
-      const auto* read = std::get_if<syntax::ReadField>(&program[e].node);
-      return read != nullptr ? links.contains(read->field)
-                             : std::holds_alternative<syntax::Null>(program[e].node);
-    };
     const auto stores = [&](syntax::ExprId e) {
       const auto* write = std::get_if<syntax::WriteField>(&program[e].node);
       const auto is_written = [&](const FieldOf& key) {
         return implier_.name_of(key).second == write->field;
       };
-      return write != nullptr && (std::ranges::any_of(keys, is_written) ||
-                                  (links.contains(write->field) && !is_linked(write->value)));
+      return write != nullptr &&
+             (std::ranges::any_of(keys, is_written) ||
+              (links.contains(write->field) &&
+               !std::holds_alternative<syntax::Null>(program[write->value].node)));
     };
     return !keys.empty() &&
            std::ranges::any_of(syntax::reached_code(program, program[program.entry].body), stores);

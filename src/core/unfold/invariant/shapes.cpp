@@ -228,6 +228,7 @@ Shapes::Visits Shapes::visits_of(std::optional<RecursionId> id) const {
 //   also   the pass is whole, and a level is bad if its root was in the set
 void Shapes::check_visits() {
   std::vector<Visits> all;
+  all.reserve(plan_.recursions.size());
   for (RecursionId id = 0; id < plan_.recursions.size(); ++id) all.push_back(visits_of(id));
   const Visits first = visits_of(std::nullopt);
   const auto uses_set = [](const Visits& v) { return v.sets > 0 || !v.asked.empty(); };

@@ -97,8 +97,8 @@ class Skips {
       for (const ExprId e : parts_of(program_, plan_.roles, program_[m].body))
         if (const auto* read = std::get_if<syntax::ReadField>(&program_[e].node);
             read != nullptr && !plan_.roles.foreign.contains(m) &&
-            !(read->of_class && plan_.roles.initialized.contains(read->slot) &&
-              !plan_.roles.changing.contains(read->slot)))
+            (!read->of_class || !plan_.roles.initialized.contains(read->slot) ||
+             plan_.roles.changing.contains(read->slot)))
           add(syntax::field_of(program_, *read));
     return all;
   }

@@ -44,29 +44,31 @@ class OtherObjects {
     while (std::exchange(has_grown_, false) && !may_break_)
       for (auto& [id, method] : methods_)
         for (const syntax::ExprId e : method.code | std::views::reverse) follow(e, id);
-    handed_out_ |= value(program_[program_.entry].body) & kInnerOfNew;
+    handed_out_ |= value(program_[program_.entry].body) &
+                   (kInnerOfNew | (asserts_result_ ? 0 : kNew | kLinked));
     const Origins unasserted =
         kNew | kInnerOfNew | (writes_link_ ? kLinked : 0) | (has_failure ? kUnfinished : 0);
     return may_break_ || (handed_out_ & unasserted) != 0;
   }
 
  private:
-  /// What a reference may be. Without any of these it is an asserted object, a part of one, or a new object of another class.
+  /// What a reference may be. Without any of these it is null, or a new object of another class.
   using Origins = unsigned;
   static constexpr Origins kNew = 1;         // of the class
   static constexpr Origins kInnerOfNew = 2;  // its outer object is such a one
   static constexpr Origins kUnfinished = 4;  // the entry is its constructor, and may throw
   static constexpr Origins kLinked = 8;      // of the class, and asserted only while it is linked
   static constexpr Origins kUnknown = 16;    // an input that is no part of an asserted object
-  static constexpr Origins kGiven = 32;      // such a one that the caller passes
+  static constexpr Origins kFree = 32;       // such a one whose owner is null
   static constexpr Origins kOther = 64;      // an input of the class that is not asserted
   static constexpr Origins kPartOfOther = 128;
+  static constexpr Origins kOwn = 256;  // an asserted input, or a part of one
   static constexpr const char* kElements = "[]";
 
   struct Reached {
     std::vector<syntax::ExprId> code;
     std::vector<Origins> locals;
-    std::map<syntax::LocalSlot, std::set<syntax::ExprId>> where_owned{};  // of parameters
+    std::map<std::pair<syntax::LocalSlot, Owner>, std::set<syntax::ExprId>> tested{};
   };
 
   void enter(syntax::MethodId invariant) {
@@ -77,11 +79,13 @@ class OtherObjects {
         for (const syntax::ExprId e : syntax::subexpressions(program_, at))
           if (const auto* variable = std::get_if<syntax::Variable>(&program_[e].node))
             asserted.insert(variable->name);
+    asserts_result_ = asserted.contains(syntax::kResultOfEntry);
     const syntax::Method& entry = program_[program_.entry];
     std::vector<Origins>& locals = reach(program_.entry).locals;
     for (std::size_t slot = 0; slot <= entry.parameters.size(); ++slot)
-      if (!asserted.contains(slot == 0 ? "this" : entry.parameters[slot - 1].name))
-        locals[slot] = kUnknown | kGiven | kOther;
+      locals[slot] = asserted.contains(slot == 0 ? "this" : entry.parameters[slot - 1].name)
+                         ? kOwn
+                         : kUnknown | kOther;
   }
 
   Reached& reach(syntax::MethodId m) {
@@ -91,8 +95,9 @@ class OtherObjects {
                     std::vector<Origins>(std::max<std::size_t>(program_[m].locals,
                                                                program_[m].parameters.size() + 1))};
       for (std::size_t i = 1; i <= program_[m].parameters.size() && !owners_.empty(); ++i)
-        at->second.where_owned.emplace(
-            i, behind_test_of_owner(program_, m, syntax::LocalSlot(i), owners_));
+        for (const Owner owner : {Owner::is_this, Owner::this_or_null})
+          at->second.tested[{syntax::LocalSlot(i), owner}] =
+              behind_test_of_owner(program_, m, syntax::LocalSlot(i), owners_, owner);
       has_grown_ = true;
     }
     return at->second;
@@ -134,11 +139,14 @@ class OtherObjects {
 
   /// Returns what the variable holds at the current expression.
   Origins held(syntax::MethodId in, syntax::LocalSlot slot) {
-    const auto& owned = methods_.at(in).where_owned;
-    const auto at = owned.find(slot);
-    const bool is_owned = at != owned.end() && at->second.contains(current_) &&
-                          (local(in, syntax::LocalSlot(0U)) & kOther) == 0;
-    return local(in, slot) & ~(is_owned ? kUnknown | kGiven : 0);
+    const auto& tested = methods_.at(in).tested;
+    const auto has = [&](Owner owner) {
+      const auto at = tested.find({slot, owner});
+      return at != tested.end() && at->second.contains(current_);
+    };
+    if (!has(Owner::this_or_null) || (local(in, syntax::LocalSlot(0U)) & kOther) != 0)
+      return local(in, slot);
+    return (local(in, slot) & ~kUnknown) | (has(Owner::is_this) ? kOwn : kFree);
   }
 
   template <typename Node>
@@ -182,7 +190,8 @@ class OtherObjects {
       return kUnknown | kOther | (is_shared ? kPartOfOther : 0);
     }
     if (is_outer(holder.of, e.slot))
-      return fields_[e.field] | ((value(e.object) & kUnknown) != 0 ? kUnknown | kOther : 0);
+      return fields_[e.field] | (value(e.object) & kOwn) |
+             ((value(e.object) & kUnknown) != 0 ? kUnknown | kOther : 0);
     const bool is_covered = links_.contains(e.field) && may_be_one(whole.type);
     return loaded(e.field, value(e.object), is_covered, in);
   }
@@ -195,6 +204,7 @@ class OtherObjects {
     const syntax::ClassId owner = program_[in].owner;
     if (!e.of_class && e.variable == "this" && is_outer(owner, e.slot)) {
       add(fields_[e.field], value(e.value));
+      hand_out(value(e.value) & kUnfinished);
       for (const syntax::ClassId inner : program_[owner].concrete)
         add(inner_[inner], (value(e.value) & (kNew | kInnerOfNew)) != 0 ? kInnerOfNew : 0);
       return value(e.value);
@@ -214,6 +224,10 @@ class OtherObjects {
 
   Origins step(const syntax::WriteElement& e, const syntax::Expr&, syntax::MethodId in) {
     return stored(kElements, held(in, e.array), value(e.value), 0, in);
+  }
+
+  static Origins step(const syntax::CallByContract&, const syntax::Expr&, syntax::MethodId) {
+    return kUnknown | kOther;
   }
 
   Origins step(const syntax::Throw& e, const syntax::Expr&, syntax::MethodId) {
@@ -245,6 +259,11 @@ class OtherObjects {
     if (program_[in].role == syntax::Method::Role::wrapper &&
         (std::ranges::count(invariants_, callee) > 0 || syntax::implied_by(program_[callee])))
       return true;
+    // Such a method of a library sets up static state, as the one for earlier calls does.
+    const syntax::Method& m = program_[callee];
+    if (m.is_library && m.kind == syntax::Method::Kind::of_class && m.parameters.empty() &&
+        !m.result.resolved.is_reference())
+      return true;
     return program_.is_from_class_files() &&
            lower::role_by_name(program_[callee].name) == lower::MethodRole::initialiser;
   }
@@ -255,17 +274,19 @@ class OtherObjects {
   }
 
   Origins loaded(const std::string& field, Origins holder, bool is_link, syntax::MethodId in) {
-    const bool is_own = read_.contains(field) && (holder & (kUnknown | kOther)) == 0;
-    return fields_[field] | (is_own ? 0 : kUnknown) | (is_own && is_link ? kLinked : kOther) |
-           (holder & kGiven) | (is_of_other(holder, in) ? kPartOfOther : 0);
+    // A new object holds only what the method has stored.
+    if ((holder & (kOwn | kUnknown | kFree | kOther)) == 0) return fields_[field];
+    const bool is_own = read_.contains(field) && (holder & (kUnknown | kFree | kOther)) == 0;
+    return fields_[field] | (is_own ? kOwn : kUnknown) | (is_own && is_link ? kLinked : kOther) |
+           (is_of_other(holder, in) ? kPartOfOther : 0);
   }
 
-  /// A given node that knows its owner may be part of another object. An object under construction may be stored in its own parts.
+  /// Where nodes know their owner, one that the invariant has not reached may be part of another object.
   Origins stored(const std::string& field, Origins holder, Origins what, Origins covered,
                  syntax::MethodId in) {
     may_break_ |= read_.contains(field) &&
-                  (is_of_other(holder, in) || ((holder & kGiven) != 0 && !owners_.empty()));
-    hand_out(what & ~covered & ~((holder & kUnknown) == 0 ? kUnfinished : 0));
+                  (is_of_other(holder, in) || ((holder & kUnknown) != 0 && !owners_.empty()));
+    hand_out(what & ~covered);
     add(fields_[field], what);
     return what;
   }
@@ -286,7 +307,7 @@ class OtherObjects {
   std::map<syntax::ClassId, Origins> inner_;
   syntax::ExprId current_{};
   Origins handed_out_ = 0;
-  bool has_grown_ = false, may_break_ = false, writes_link_ = false;
+  bool has_grown_ = false, may_break_ = false, writes_link_ = false, asserts_result_ = false;
 };
 
 }  // namespace

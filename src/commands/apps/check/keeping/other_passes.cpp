@@ -75,6 +75,7 @@ class SmallSearches {
     beyond_.takes_turns = false;
     beyond_.most.reset();
     std::vector<std::string> names;
+    names.reserve(plan_.other_passes.size());
     for (const syntax::MethodId m : plan_.other_passes)
       names.push_back(task.target.front_end()->method_name(m));
     passes_ = fmt::format("{}", fmt::join(names, " and "));

@@ -35,7 +35,8 @@ std::vector<ComparedField> compared_fields(const syntax::Program& program, synta
 std::optional<syntax::ExprId> branch_for_stranger(const syntax::Program& program,
                                                   const syntax::If& choice,
                                                   syntax::LocalSlot parameter,
-                                                  const std::set<std::string>& owners) {
+                                                  const std::set<std::string>& owners,
+                                                  Owner owner) {
   const auto* negation = std::get_if<syntax::Not>(&program[choice.condition].node);
   for (const auto& [read, with] :
        compared_fields(program, negation != nullptr ? negation->operand : choice.condition)) {
@@ -44,7 +45,8 @@ std::optional<syntax::ExprId> branch_for_stranger(const syntax::Program& program
     if (!read->of_class && node != nullptr && node->slot == parameter &&
         owners.contains(read->field) &&
         (other != nullptr ? other->name == "this"
-                          : std::holds_alternative<syntax::Null>(program[with].node)))
+                          : owner == Owner::this_or_null &&
+                                std::holds_alternative<syntax::Null>(program[with].node)))
       return negation != nullptr ? choice.then_branch : choice.else_branch;
   }
   return std::nullopt;
@@ -69,19 +71,36 @@ syntax::ExprId without_facts(const syntax::Program& program, syntax::ExprId e) {
 
 std::set<std::string> owner_fields(const syntax::Program& program, syntax::MethodId invariant,
                                    syntax::ClassId of) {
+  const auto is_below = [&](syntax::Type type, syntax::ClassId c) {
+    return type.kind == syntax::Type::Kind::object && syntax::is_subclass(program, type.of, c);
+  };
+  // Keys have the type Object or an interface too. Such a field is an owner only if the code relates it to the class.
+  std::set<std::string> related;
+  for (std::size_t e = 0; e < program.exprs.size(); ++e) {
+    for (const auto& [read, with] : compared_fields(program, syntax::ExprId(e)))
+      if (is_below(program[with].type, of)) related.insert(read->field);
+    if (const auto* write = std::get_if<syntax::WriteField>(&program.exprs[e].node);
+        write != nullptr && is_below(program[without_facts(program, write->value)].type, of))
+      related.insert(write->field);
+  }
   std::set<std::string> all;
-  for (const syntax::ExprId e : syntax::reached_code(program, program[invariant].body))
-    for (const auto& [read, with] : compared_fields(program, e))
-      if (const syntax::Type type = program[with].type; !read->of_class &&
-                                                        type.kind == syntax::Type::Kind::object &&
-                                                        syntax::is_subclass(program, type.of, of))
-        all.insert(read->field);
+  for (const syntax::ExprId e : syntax::reached_code(program, program[invariant].body)) {
+    const auto* read = std::get_if<syntax::ReadField>(&program[e].node);
+    const syntax::Type type = program[e].type;
+    if (read == nullptr || read->of_class || type.kind != syntax::Type::Kind::object ||
+        is_below(program[read->object].type, of))
+      continue;
+    const bool is_of_keys = type.of == program.object || program[type.of].name == "Comparable";
+    if (related.contains(read->field) || is_below(type, of) ||
+        (!is_of_keys && syntax::is_subclass(program, of, type.of)))
+      all.insert(read->field);
+  }
   return all;
 }
 
 std::set<syntax::ExprId> behind_test_of_owner(const syntax::Program& program, syntax::MethodId in,
                                               syntax::LocalSlot parameter,
-                                              const std::set<std::string>& owners) {
+                                              const std::set<std::string>& owners, Owner owner) {
   const std::vector<syntax::ExprId> code = syntax::subexpressions(program, program[in].body);
   if (std::ranges::any_of(code, [&](syntax::ExprId e) {
         const auto* assign = std::get_if<syntax::Assign>(&program[e].node);
@@ -100,9 +119,9 @@ std::set<syntax::ExprId> behind_test_of_owner(const syntax::Program& program, sy
           std::get<syntax::Blocks>(program[jump->blocks].node).blocks[jump->target].body);
     else if (const auto* blocks = std::get_if<syntax::Blocks>(&node))
       open.push_back(blocks->blocks.front().body);
-    else if (const auto branch = choice != nullptr
-                                     ? branch_for_stranger(program, *choice, parameter, owners)
-                                     : std::nullopt)
+    else if (const auto branch =
+                 choice != nullptr ? branch_for_stranger(program, *choice, parameter, owners, owner)
+                                   : std::nullopt)
       open.insert(open.end(), {choice->condition, *branch});
     else
       std::ranges::copy(syntax::children(node), std::back_inserter(open));

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// A node knows its owner if the invariant compares one of its fields with an object of the checked class.
+// A node knows its owner if the invariant reads a field of it that holds an object of the checked class.
 #pragma once
 
+#include <cstdint>
 #include <set>
 #include <string>
 
@@ -15,9 +16,11 @@ syntax::ExprId without_facts(const syntax::Program& program, syntax::ExprId e);
 std::set<std::string> owner_fields(const syntax::Program& program, syntax::MethodId invariant,
                                    syntax::ClassId of);
 
-/// Returns the expressions of the method that run only after a test has shown the owner of the parameter to be `this` or null.
+enum class Owner : std::uint8_t { is_this, this_or_null };
+
+/// Returns the expressions of the method that run only after a test has shown the parameter to have that owner.
 std::set<syntax::ExprId> behind_test_of_owner(const syntax::Program& program, syntax::MethodId in,
                                               syntax::LocalSlot parameter,
-                                              const std::set<std::string>& owners);
+                                              const std::set<std::string>& owners, Owner owner);
 
 }  // namespace heapsum::check

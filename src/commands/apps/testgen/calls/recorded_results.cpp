@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-
 namespace heapsum::testgen {
 
 namespace {

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// A sorted list in which a method with a test of the class builds behind a dummy head.
+public class Dummy<K extends Comparable<K>> {
+  static class Node<K> {
+    K key;
+    Node<K> next;
+  }
+
+  private Node<K> first;
+
+  boolean valid() { return sorted(first); }
+
+  private boolean sorted(Node<K> n) {
+    return n == null || n.next == null || (n.key.compareTo(n.next.key) < 0 && sorted(n.next));
+  }
+
+  public boolean startsBelow(K key) { return key != null && first != null && first.key.compareTo(key) < 0; }
+
+  public void put(K key) { if (key != null) { first = new Node<>(); first.key = key; } }
+
+  public void only(K key) {
+    if (key instanceof String) return;
+    Node<K> dummy = new Node<>();
+    dummy.next = new Node<>();
+    first = dummy.next;
+  }
+}
