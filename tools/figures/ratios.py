@@ -99,6 +99,8 @@ class Program:
 
     def ratio_on_same_flows(self, flags: str) -> Ratio:
         """Compares with the fastest lazy policy that has as many flows as the summary. Lazy always has."""
+        if self.file.endswith(".java"):
+            self.run(flags, "summary", self.bench.timeout)  # the first run compiles the source
         probe = self.probe(flags, "lazy")
         if probe.summary.stopped:
             return probe
