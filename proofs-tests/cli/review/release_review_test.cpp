@@ -58,7 +58,8 @@ INSTANTIATE_TEST_SUITE_P(
         "owners_entries", "owners_handles", "owners_holders", "owners_idioms", "owners_keys",
         "owners_nulls", "owners_parts", "owners_refusals", "owners_shapes", "owners_statics",
         "nodes_constructors", "nodes_handles", "nodes_keys", "nodes_owners", "nodes_parts",
-        "nodes_refusals", "nodes_statics", "nodes_unlinked"),
+        "nodes_refusals", "nodes_statics", "nodes_unlinked", "sharing_constructors",
+        "sharing_holders", "sharing_keys", "sharing_owners", "sharing_results"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

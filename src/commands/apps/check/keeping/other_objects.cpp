@@ -62,7 +62,8 @@ class OtherObjects {
   static constexpr Origins kFree = 32;       // such a one whose owner is null
   static constexpr Origins kOther = 64;      // an input of the class that is not asserted
   static constexpr Origins kPartOfOther = 128;
-  static constexpr Origins kOwn = 256;  // an asserted input, or a part of one
+  static constexpr Origins kOwn = 256;   // an asserted input, or a part of one
+  static constexpr Origins kPart = 512;  // such a part
   static constexpr const char* kElements = "[]";
 
   struct Reached {
@@ -146,7 +147,7 @@ class OtherObjects {
     };
     if (!has(Owner::this_or_null) || (local(in, syntax::LocalSlot(0U)) & kOther) != 0)
       return local(in, slot);
-    return (local(in, slot) & ~kUnknown) | (has(Owner::is_this) ? kOwn : kFree);
+    return (local(in, slot) & ~kUnknown) | (has(Owner::is_this) ? kOwn | kPart : kFree);
   }
 
   template <typename Node>
@@ -189,9 +190,12 @@ class OtherObjects {
                              !syntax::is_linked_class(program_, whole.type.of);
       return kUnknown | kOther | (is_shared ? kPartOfOther : 0);
     }
-    if (is_outer(holder.of, e.slot))
+    if (is_outer(holder.of, e.slot)) {
+      // A node that knows its owner may have moved from the object that built it.
+      const Origins strange = kUnknown | kFree | (owners_.empty() ? 0 : kPart);
       return fields_[e.field] | (value(e.object) & kOwn) |
-             ((value(e.object) & kUnknown) != 0 ? kUnknown | kOther : 0);
+             ((value(e.object) & strange) != 0 ? kUnknown | kOther : 0);
+    }
     const bool is_covered = links_.contains(e.field) && may_be_one(whole.type);
     return loaded(e.field, value(e.object), is_covered, in);
   }
@@ -277,15 +281,17 @@ class OtherObjects {
     // A new object holds only what the method has stored.
     if ((holder & (kOwn | kUnknown | kFree | kOther)) == 0) return fields_[field];
     const bool is_own = read_.contains(field) && (holder & (kUnknown | kFree | kOther)) == 0;
-    return fields_[field] | (is_own ? kOwn : kUnknown) | (is_own && is_link ? kLinked : kOther) |
-           (is_of_other(holder, in) ? kPartOfOther : 0);
+    return fields_[field] | (is_own ? kOwn | kPart : kUnknown) |
+           (is_own && is_link ? kLinked : kOther) | (is_of_other(holder, in) ? kPartOfOther : 0);
   }
 
-  /// Where nodes know their owner, one that the invariant has not reached may be part of another object.
+  /// Where nodes know their owner, one that the invariant has not reached may be part of another object. So may any node
+  /// with two owners.
   Origins stored(const std::string& field, Origins holder, Origins what, Origins covered,
                  syntax::MethodId in) {
-    may_break_ |= read_.contains(field) &&
-                  (is_of_other(holder, in) || ((holder & kUnknown) != 0 && !owners_.empty()));
+    const Origins shared =
+        (owners_.empty() ? 0 : kUnknown) | (owners_.size() > 1 ? kPart | kFree : 0);
+    may_break_ |= read_.contains(field) && (is_of_other(holder, in) || (holder & shared) != 0);
     hand_out(what & ~covered);
     add(fields_[field], what);
     return what;

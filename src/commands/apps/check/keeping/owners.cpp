@@ -74,25 +74,35 @@ std::set<std::string> owner_fields(const syntax::Program& program, syntax::Metho
   const auto is_below = [&](syntax::Type type, syntax::ClassId c) {
     return type.kind == syntax::Type::Kind::object && syntax::is_subclass(program, type.of, c);
   };
-  // Keys have the type Object or an interface too. Such a field is an owner only if the code relates it to the class.
-  std::set<std::string> related;
-  for (std::size_t e = 0; e < program.exprs.size(); ++e) {
-    for (const auto& [read, with] : compared_fields(program, syntax::ExprId(e)))
-      if (is_below(program[with].type, of)) related.insert(read->field);
-    if (const auto* write = std::get_if<syntax::WriteField>(&program.exprs[e].node);
-        write != nullptr && is_below(program[without_facts(program, write->value)].type, of))
-      related.insert(write->field);
-  }
+  const std::vector<syntax::ExprId> checker =
+      syntax::reached_code(program, program[invariant].body);
+  // Keys have the type Object too. Such a field may be an owner if the invariant compares an object of the class with anything.
+  const auto is_one = [&](syntax::ExprId e) { return is_below(program[e].type, of); };
+  const auto is_untyped = [&](syntax::ExprId e) {
+    return program[e].type.kind == syntax::Type::Kind::object && !is_one(e);
+  };
+  const bool compares_one = std::ranges::any_of(checker, [&](syntax::ExprId e) {
+    if (const auto* equal = std::get_if<syntax::Equal>(&program[e].node))
+      return (is_one(equal->left) && is_untyped(equal->right)) ||
+             (is_untyped(equal->left) && is_one(equal->right));
+    const auto* call = std::get_if<syntax::Invoke>(&program[e].node);
+    if (call == nullptr) return false;
+    for (std::size_t i = 0; i < call->arguments.size(); ++i)
+      if (is_one(call->arguments[i]) &&
+          !is_below(program[call->target].parameters[i].type.resolved, of))
+        return true;
+    return call->method.starts_with("equals") && !call->of_class && is_one(call->object);
+  });
   std::set<std::string> all;
-  for (const syntax::ExprId e : syntax::reached_code(program, program[invariant].body)) {
+  for (const syntax::ExprId e : checker) {
     const auto* read = std::get_if<syntax::ReadField>(&program[e].node);
     const syntax::Type type = program[e].type;
     if (read == nullptr || read->of_class || type.kind != syntax::Type::Kind::object ||
         is_below(program[read->object].type, of))
       continue;
     const bool is_of_keys = type.of == program.object || program[type.of].name == "Comparable";
-    if (related.contains(read->field) || is_below(type, of) ||
-        (!is_of_keys && syntax::is_subclass(program, of, type.of)))
+    if (is_below(type, of) ||
+        (is_of_keys ? compares_one : syntax::is_subclass(program, of, type.of)))
       all.insert(read->field);
   }
   return all;
