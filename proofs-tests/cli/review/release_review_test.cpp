@@ -59,7 +59,8 @@ INSTANTIATE_TEST_SUITE_P(
         "owners_nulls", "owners_parts", "owners_refusals", "owners_shapes", "owners_statics",
         "nodes_constructors", "nodes_handles", "nodes_keys", "nodes_owners", "nodes_parts",
         "nodes_refusals", "nodes_statics", "nodes_unlinked", "sharing_constructors",
-        "sharing_holders", "sharing_keys", "sharing_owners", "sharing_results"),
+        "sharing_holders", "sharing_keys", "sharing_owners", "sharing_results", "tokens_inner",
+        "tokens_keys", "tokens_others", "tokens_owners", "tokens_shared"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

@@ -175,8 +175,8 @@ std::string sentence_of(const Misfit& misfit, const std::function<std::string(Me
 
 Result<Plan, std::vector<Misfit>> plan_of(const syntax::Program& program, syntax::Roles roles) {
   auto plan = Attempts(program, roles).plan();
-  const auto misfit =
-      misfit_of_method(program, plan ? plan.value().roles : first_plan(program, roles).roles);
+  roles = plan ? plan.value().roles : first_plan(program, roles).roles;
+  const auto misfit = misfit_of_method(program, roles);
   if (!misfit) return plan;
   std::vector<Misfit> all = plan ? std::vector<Misfit>{} : plan.error();
   all.push_back(*misfit);

@@ -26,7 +26,7 @@ class OtherObjects {
         invariants_(syntax::invariant_methods(program_)),
         of_(kept.of),
         read_(kept.read),
-        owners_(owner_fields(program_, kept.invariant, of_)),
+        owners_(owners_of(program_, kept.invariant, of_)),
         values_(program_.exprs.size()) {
     const syntax::Descent descent = syntax::descent_of(program_, {kept.invariant}, {});
     for (const auto& [holder, slot] : descent.links)
@@ -95,10 +95,10 @@ class OtherObjects {
       at->second = {syntax::subexpressions(program_, program_[m].body),
                     std::vector<Origins>(std::max<std::size_t>(program_[m].locals,
                                                                program_[m].parameters.size() + 1))};
-      for (std::size_t i = 1; i <= program_[m].parameters.size() && !owners_.empty(); ++i)
+      for (std::size_t i = 1; i <= program_[m].parameters.size() && !owners_.fields.empty(); ++i)
         for (const Owner owner : {Owner::is_this, Owner::this_or_null})
           at->second.tested[{syntax::LocalSlot(i), owner}] =
-              behind_test_of_owner(program_, m, syntax::LocalSlot(i), owners_, owner);
+              behind_test_of_owner(program_, m, syntax::LocalSlot(i), owners_.fields, owner);
       has_grown_ = true;
     }
     return at->second;
@@ -192,7 +192,7 @@ class OtherObjects {
     }
     if (is_outer(holder.of, e.slot)) {
       // A node that knows its owner may have moved from the object that built it.
-      const Origins strange = kUnknown | kFree | (owners_.empty() ? 0 : kPart);
+      const Origins strange = kUnknown | kFree | (owners_.fields.empty() ? 0 : kPart);
       return fields_[e.field] | (value(e.object) & kOwn) |
              ((value(e.object) & strange) != 0 ? kUnknown | kOther : 0);
     }
@@ -290,7 +290,7 @@ class OtherObjects {
   Origins stored(const std::string& field, Origins holder, Origins what, Origins covered,
                  syntax::MethodId in) {
     const Origins shared =
-        (owners_.empty() ? 0 : kUnknown) | (owners_.size() > 1 ? kPart | kFree : 0);
+        (owners_.fields.empty() ? 0 : kUnknown) | (owners_.are_shared ? kPart | kFree : 0);
     may_break_ |= read_.contains(field) && (is_of_other(holder, in) || (holder & shared) != 0);
     hand_out(what & ~covered);
     add(fields_[field], what);
@@ -304,7 +304,7 @@ class OtherObjects {
   const std::vector<syntax::MethodId> invariants_;
   syntax::ClassId of_;
   const std::set<std::string>& read_;
-  const std::set<std::string> owners_;
+  const Owners owners_;
   std::set<syntax::FieldSlot> statics_;  // that the invariant reads
   std::set<std::string> links_;  // along which the invariant reaches further objects of the class
   std::map<syntax::MethodId, Reached> methods_;

@@ -2,6 +2,7 @@
 #include "owners.hpp"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -16,13 +17,52 @@ struct ComparedField {
   syntax::ExprId with;
 };
 
-/// Lowering compares values of the type Object by a call.
-std::vector<ComparedField> compared_fields(const syntax::Program& program, syntax::ExprId test) {
+/// Returns the two sides of a test for identity. Lowering compares values of the type Object by a call.
+std::vector<syntax::ExprId> sides_of(const syntax::Program& program, syntax::ExprId test) {
   const syntax::Node& node = program[test].node;
   const auto* call = std::get_if<syntax::Invoke>(&node);
   std::vector<syntax::ExprId> sides;
   if (std::holds_alternative<syntax::Equal>(node)) sides = syntax::children(node);
   if (call != nullptr && call->of_class && call->method == "is-same") sides = call->arguments;
+  return sides;
+}
+
+/// Returns the classes, other than those of nodes, whose objects the invariant compares by identity with anything but a constant.
+/// The checked class is among them also if the invariant passes it under another type, as to `equals`.
+std::set<syntax::ClassId> compared_classes(const syntax::Program& program,
+                                           syntax::MethodId invariant, syntax::ClassId of) {
+  const auto is_one = [&](syntax::Type type) {
+    return type.kind == syntax::Type::Kind::object && syntax::is_subclass(program, type.of, of);
+  };
+  const auto is_token = [&](syntax::ExprId e) {
+    const syntax::Expr& side = program[without_facts(program, e)];
+    const auto* read = std::get_if<syntax::ReadField>(&side.node);
+    return side.type.kind == syntax::Type::Kind::object && (read == nullptr || !read->of_class) &&
+           (is_one(side.type) || !syntax::is_linked_class(program, side.type.of));
+  };
+  std::set<syntax::MethodId> methods = syntax::reached_methods(program, program[invariant].body);
+  methods.insert(invariant);
+  std::erase_if(methods, [&](syntax::MethodId m) { return program[m].is_library; });
+  std::set<syntax::ClassId> all;
+  for (const syntax::MethodId m : methods)
+    for (const syntax::ExprId e : syntax::subexpressions(program, program[m].body)) {
+      if (const auto sides = sides_of(program, e); std::ranges::all_of(sides, is_token))
+        for (const syntax::ExprId side : sides) all.insert(program[side].type.of);
+      const auto* call = std::get_if<syntax::Invoke>(&program[e].node);
+      if (call == nullptr || without_facts(program, e) != e) continue;
+      if (call->method.starts_with("equals") && !call->of_class &&
+          is_one(program[call->object].type))
+        all.insert(of);
+      for (std::size_t i = 0; i < call->arguments.size(); ++i)
+        if (is_one(program[call->arguments[i]].type) &&
+            !is_one(program[call->target].parameters[i].type.resolved))
+          all.insert(of);
+    }
+  return all;
+}
+
+std::vector<ComparedField> compared_fields(const syntax::Program& program, syntax::ExprId test) {
+  const std::vector<syntax::ExprId> sides = sides_of(program, test);
   std::vector<ComparedField> all;
   for (std::size_t i = 0; sides.size() == 2 && i < 2; ++i)
     if (const auto* read =
@@ -69,42 +109,29 @@ syntax::ExprId without_facts(const syntax::Program& program, syntax::ExprId e) {
   return e;
 }
 
-std::set<std::string> owner_fields(const syntax::Program& program, syntax::MethodId invariant,
-                                   syntax::ClassId of) {
+Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syntax::ClassId of) {
   const auto is_below = [&](syntax::Type type, syntax::ClassId c) {
     return type.kind == syntax::Type::Kind::object && syntax::is_subclass(program, type.of, c);
   };
-  const std::vector<syntax::ExprId> checker =
-      syntax::reached_code(program, program[invariant].body);
-  // Keys have the type Object too. Such a field may be an owner if the invariant compares an object of the class with anything.
-  const auto is_one = [&](syntax::ExprId e) { return is_below(program[e].type, of); };
-  const auto is_untyped = [&](syntax::ExprId e) {
-    return program[e].type.kind == syntax::Type::Kind::object && !is_one(e);
-  };
-  const bool compares_one = std::ranges::any_of(checker, [&](syntax::ExprId e) {
-    if (const auto* equal = std::get_if<syntax::Equal>(&program[e].node))
-      return (is_one(equal->left) && is_untyped(equal->right)) ||
-             (is_untyped(equal->left) && is_one(equal->right));
-    const auto* call = std::get_if<syntax::Invoke>(&program[e].node);
-    if (call == nullptr) return false;
-    for (std::size_t i = 0; i < call->arguments.size(); ++i)
-      if (is_one(call->arguments[i]) &&
-          !is_below(program[call->target].parameters[i].type.resolved, of))
-        return true;
-    return call->method.starts_with("equals") && !call->of_class && is_one(call->object);
-  });
-  std::set<std::string> all;
-  for (const syntax::ExprId e : checker) {
+  const std::set<syntax::ClassId> tokens = compared_classes(program, invariant, of);
+  Owners all;
+  std::map<syntax::ClassId, std::set<std::string>> typed;  // by the class of the node
+  for (const syntax::ExprId e : syntax::reached_code(program, program[invariant].body)) {
     const auto* read = std::get_if<syntax::ReadField>(&program[e].node);
     const syntax::Type type = program[e].type;
     if (read == nullptr || read->of_class || type.kind != syntax::Type::Kind::object ||
         is_below(program[read->object].type, of))
       continue;
-    const bool is_of_keys = type.of == program.object || program[type.of].name == "Comparable";
-    if (is_below(type, of) ||
-        (is_of_keys ? compares_one : syntax::is_subclass(program, of, type.of)))
-      all.insert(read->field);
+    // Keys have these types too.
+    const bool is_untyped = type.of == program.object || program[type.of].name == "Comparable";
+    const bool is_typed =
+        !is_untyped && (is_below(type, of) || syntax::is_subclass(program, of, type.of));
+    if (is_typed || (is_untyped ? !tokens.empty() : tokens.contains(type.of)))
+      all.fields.insert(read->field);
+    if (is_typed) typed[program[read->object].type.of].insert(read->field);
   }
+  all.are_shared =
+      std::ranges::any_of(typed, [](const auto& node) { return node.second.size() > 1; });
   return all;
 }
 

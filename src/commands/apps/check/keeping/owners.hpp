@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// A node knows its owner if the invariant reads a field of it that holds an object of the checked class.
+// A node knows its owner if the invariant reads a field of it that holds an object of the checked class, or a token
+// that the invariant compares by identity.
 #pragma once
 
 #include <cstdint>
@@ -13,8 +14,11 @@ namespace heapsum::check {
 /// Returns the argument if the expression calls a generated method that only assumes facts of it. Else returns the expression.
 syntax::ExprId without_facts(const syntax::Program& program, syntax::ExprId e);
 
-std::set<std::string> owner_fields(const syntax::Program& program, syntax::MethodId invariant,
-                                   syntax::ClassId of);
+struct Owners {
+  std::set<std::string> fields{};
+  bool are_shared = false;  // some node has two of them with the type of the class
+};
+Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syntax::ClassId of);
 
 enum class Owner : std::uint8_t { is_this, this_or_null };
 
