@@ -60,7 +60,9 @@ INSTANTIATE_TEST_SUITE_P(
         "nodes_constructors", "nodes_handles", "nodes_keys", "nodes_owners", "nodes_parts",
         "nodes_refusals", "nodes_statics", "nodes_unlinked", "sharing_constructors",
         "sharing_holders", "sharing_keys", "sharing_owners", "sharing_results", "tokens_inner",
-        "tokens_keys", "tokens_others", "tokens_owners", "tokens_shared"),
+        "tokens_keys", "tokens_others", "tokens_owners", "tokens_shared", "marks_boxes",
+        "marks_idioms", "marks_rings", "marks_shared", "marks_tests", "marks_tokens",
+        "marks_trees"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

@@ -98,7 +98,7 @@ class OtherObjects {
       for (std::size_t i = 1; i <= program_[m].parameters.size() && !owners_.fields.empty(); ++i)
         for (const Owner owner : {Owner::is_this, Owner::this_or_null})
           at->second.tested[{syntax::LocalSlot(i), owner}] =
-              behind_test_of_owner(program_, m, syntax::LocalSlot(i), owners_.fields, owner);
+              behind_test_of_owner(program_, m, syntax::LocalSlot(i), owners_, owner);
       has_grown_ = true;
     }
     return at->second;

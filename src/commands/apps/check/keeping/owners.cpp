@@ -74,8 +74,7 @@ std::vector<ComparedField> compared_fields(const syntax::Program& program, synta
 /// Returns the branch that is taken if the owner is another object; nothing if the test is not about the owner.
 std::optional<syntax::ExprId> branch_for_stranger(const syntax::Program& program,
                                                   const syntax::If& choice,
-                                                  syntax::LocalSlot parameter,
-                                                  const std::set<std::string>& owners,
+                                                  syntax::LocalSlot parameter, const Owners& owners,
                                                   Owner owner) {
   const auto* negation = std::get_if<syntax::Not>(&program[choice.condition].node);
   for (const auto& [read, with] :
@@ -83,9 +82,9 @@ std::optional<syntax::ExprId> branch_for_stranger(const syntax::Program& program
     const auto* node = std::get_if<syntax::Variable>(&program[read->object].node);
     const auto* other = std::get_if<syntax::Variable>(&program[with].node);
     if (!read->of_class && node != nullptr && node->slot == parameter &&
-        owners.contains(read->field) &&
+        owners.fields.contains(read->field) &&
         (other != nullptr ? other->name == "this"
-                          : owner == Owner::this_or_null &&
+                          : owner == Owner::this_or_null && owners.certain.contains(read->field) &&
                                 std::holds_alternative<syntax::Null>(program[with].node)))
       return negation != nullptr ? choice.then_branch : choice.else_branch;
   }
@@ -115,12 +114,13 @@ Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syn
   };
   const std::set<syntax::ClassId> tokens = compared_classes(program, invariant, of);
   Owners all;
-  std::map<syntax::ClassId, std::set<std::string>> typed;  // by the class of the node
+  std::map<std::string, syntax::ClassId> typed;  // with the class of the node
   for (const syntax::ExprId e : syntax::reached_code(program, program[invariant].body)) {
     const auto* read = std::get_if<syntax::ReadField>(&program[e].node);
     const syntax::Type type = program[e].type;
     if (read == nullptr || read->of_class || type.kind != syntax::Type::Kind::object ||
-        is_below(program[read->object].type, of))
+        is_below(program[read->object].type, of) ||
+        syntax::field(program, program[read->object].type.of, read->slot).is_ghost)
       continue;
     // Keys have these types too.
     const bool is_untyped = type.of == program.object || program[type.of].name == "Comparable";
@@ -128,16 +128,20 @@ Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syn
         !is_untyped && (is_below(type, of) || syntax::is_subclass(program, of, type.of));
     if (is_typed || (is_untyped ? !tokens.empty() : tokens.contains(type.of)))
       all.fields.insert(read->field);
-    if (is_typed) typed[program[read->object].type.of].insert(read->field);
+    if (is_typed) typed.emplace(read->field, program[read->object].type.of);
   }
-  all.are_shared =
-      std::ranges::any_of(typed, [](const auto& node) { return node.second.size() > 1; });
+  for (const auto& [field, node] : typed)
+    for (const auto& [other, holder] : typed)
+      all.are_shared |= field != other && syntax::is_subclass(program, node, holder);
+  // Of several untyped fields, a null in one says nothing of the owner.
+  for (const std::string& field : all.fields)
+    if (typed.contains(field) || all.fields.size() == 1) all.certain.insert(field);
   return all;
 }
 
 std::set<syntax::ExprId> behind_test_of_owner(const syntax::Program& program, syntax::MethodId in,
-                                              syntax::LocalSlot parameter,
-                                              const std::set<std::string>& owners, Owner owner) {
+                                              syntax::LocalSlot parameter, const Owners& owners,
+                                              Owner owner) {
   const std::vector<syntax::ExprId> code = syntax::subexpressions(program, program[in].body);
   if (std::ranges::any_of(code, [&](syntax::ExprId e) {
         const auto* assign = std::get_if<syntax::Assign>(&program[e].node);

@@ -16,7 +16,8 @@ syntax::ExprId without_facts(const syntax::Program& program, syntax::ExprId e);
 
 struct Owners {
   std::set<std::string> fields{};
-  bool are_shared = false;  // some node has two of them with the type of the class
+  std::set<std::string> certain{};  // of these; the others may be keys
+  bool are_shared = false;          // some node has two of them with the type of the class
 };
 Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syntax::ClassId of);
 
@@ -24,7 +25,7 @@ enum class Owner : std::uint8_t { is_this, this_or_null };
 
 /// Returns the expressions of the method that run only after a test has shown the parameter to have that owner.
 std::set<syntax::ExprId> behind_test_of_owner(const syntax::Program& program, syntax::MethodId in,
-                                              syntax::LocalSlot parameter,
-                                              const std::set<std::string>& owners, Owner owner);
+                                              syntax::LocalSlot parameter, const Owners& owners,
+                                              Owner owner);
 
 }  // namespace heapsum::check

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// A stack with a cursor, whose checker compares strings by identity.
+public class Named {
+  private static final class Node { String key; int uses; Node next; }
+  private Node head;
+  private Node cursor;
+  private String top;
+  public boolean valid() {
+    for (Node n = head; n != null; n = n.next) if (n.uses < 0) return false;
+    return head == null || head.key == top;
+  }
+  public void push(String k) {
+    Node n = new Node(); n.key = k; n.uses = 1; n.next = head;
+    head = n; cursor = n; top = k;
+  }
+  public void advance() { if (cursor != null) cursor = cursor.next; }
+  public void reset() { if (cursor != null) cursor.uses = 0; }
+  public void resetTop() { if (head != null) head.uses = 0; }
+}

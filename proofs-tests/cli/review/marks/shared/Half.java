@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// A vertex whose edges know both ends as an object and as a vertex.
+public class Half {
+  static final class Edge { Half from; Object to; int weight; }
+  private Edge out;
+  private Edge in;
+  private int sent;
+  private int got;
+  public boolean valid() {
+    if (out == null ? sent != 0 : out.from != this || out.weight != sent) return false;
+    return in == null ? got == 0 : in.to == this && in.weight == got;
+  }
+  public void connect(Half other, int w) {
+    if (other == null || out != null || other.in != null) return;
+    Edge e = new Edge(); e.from = this; e.to = other; e.weight = w;
+    out = e; sent = w; other.in = e; other.got = w;
+  }
+  public void reweigh(int w) { if (out != null) { out.weight = w; sent = w; if (in == out) got = w; } }
+  public int balance() { return got - sent; }
+}
