@@ -113,6 +113,13 @@ public class Platform {
     return thrown.getMessage() + thrown.getCause().getMessage() + thrown.getSuppressed().length;
   }
 
+  // judges java/lang/NullPointerException: fillInStackTrace
+  // with: "a", false
+  public static String nullPointers(String message, boolean hasMessage) {
+    Throwable thrown = hasMessage ? new NullPointerException(message) : new NullPointerException();
+    return (thrown.fillInStackTrace() == thrown) + " " + thrown.getMessage();
+  }
+
   // judges java/util/concurrent/atomic/AtomicInteger: compareAndSet weakCompareAndSet weakCompareAndSetPlain weakCompareAndSetVolatile
   // judges java/util/concurrent/atomic/AtomicInteger: getAndSet lazySet getAndAdd addAndGet getAndIncrement getAndDecrement incrementAndGet decrementAndGet
   // judges java/util/concurrent/atomic/AtomicLong: compareAndSet weakCompareAndSet weakCompareAndSetPlain weakCompareAndSetVolatile
