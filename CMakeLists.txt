@@ -135,7 +135,9 @@ target_link_libraries(heapsum_cluster PRIVATE ${CRYPTO} ZLIB::ZLIB Threads::Thre
 target_link_libraries(heapsum_explore PRIVATE Threads::Threads)
 target_link_libraries(heapsum_task PRIVATE Threads::Threads PUBLIC nlohmann_json::nlohmann_json)
 target_link_libraries(heapsum_solver PRIVATE ${Z3})
-target_link_libraries(heapsum_prover PRIVATE ${Z3})
+if(TARGET heapsum_prover)  # the core builds without src/commands
+  target_link_libraries(heapsum_prover PRIVATE ${Z3})
+endif()
 target_link_libraries(heapsum_unfold PRIVATE ${Z3})
 target_link_libraries(heapsum_report PRIVATE nlohmann_json::nlohmann_json ZLIB::ZLIB ${CRYPTO})
 # The page that the html format fills in is part of the program.
