@@ -59,7 +59,8 @@ TEST(Faults, TheOriginalsAreWithoutReport) {
   HS_NEEDS_JDK();
   for (const Fault& f : kFaults) {
     const Json found = checked("examples/java/" + f.original, f.entry);
-    EXPECT_EQ(found["verdict"], "inconclusive") << f.original;
+    const bool is_proved_on_lists = f.original == "SortedList" || f.original == "LinkedStack";
+    EXPECT_EQ(found["verdict"], is_proved_on_lists ? "safe" : "inconclusive") << f.original;
     const bool is_beyond_the_prover = f.original == "SearchTree" || f.original == "BinaryHeap";
     for (const std::string reason : found["methods"][0]["reasons"])
       EXPECT_TRUE(reason.starts_with("--") ||

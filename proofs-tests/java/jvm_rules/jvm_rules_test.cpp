@@ -136,6 +136,7 @@ TEST_F(JvmRules, ACauseIsSetOnceAndConstructorsFillInTheStackTrace) {
                                          {"twice", "violation"},
                                          {"afterConstructor", "violation"},
                                          {"itself", "violation"},
+                                         {"fillInStackTrace", "inconclusive"},
                                          {"overridden", "violation"}}));
 }
 
