@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The grammar of editors/vscode, run by the tokenizer of VS Code. ./dev editors installs that and runs this file.
-/* eslint-env node */
 const assert = require("node:assert/strict");
 const fs = require("node:fs");
 const path = require("node:path");

@@ -128,6 +128,8 @@ def tidy_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
         group = chosen.setdefault(0 if file.is_relative_to(ROOT / "proofs-tests") else id(unit), Unit([]))
         group.flags = list(dict.fromkeys(group.flags + unit.flags))
         group.files.append(file)
+    libgcc = subprocess.run(["g++", "-print-libgcc-file-name"], capture_output=True, text=True, check=True).stdout
+    library = f"--extra-arg=--gcc-install-dir={Path(libgcc).parent}"  # clang-tidy finds only a GCC in /usr
     folder = build / "lint"
     folder.mkdir(exist_ok=True)
     commands = []
@@ -144,7 +146,7 @@ def tidy_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
                     for old in old_headers if re.fullmatch(names, old.name)]
         lines = json.dumps([*left_out, *({"name": file.name} for file in unit.files)])
         commands.append([TIDY, "--quiet", f"--config-file={ROOT}/.clang-tidy", f"--line-filter={lines}",
-                         f"--header-filter=/({names})$", str(source), "--", *unit.flags])
+                         f"--header-filter=/({names})$", library, str(source), "--", *unit.flags])
     return commands
 
 
@@ -161,8 +163,8 @@ def eslint_command(script: Path) -> list[str]:
     others = "".join(other.read_text() for other in sorted(script.parent.glob("*.js")) if other != script)
     declared = re.findall(r"^(?:async )?(const|let|class|function)[ *]+(\w+)", others, re.M)
     names = [f"--global={name}:{str(kind == 'let').lower()}" for kind, name in declared]
-    # A node that is not Debian's does not look where Debian's eslint has its modules.
-    return ["env", "NODE_PATH=/usr/share/nodejs", "eslint", "--format=unix", *names, str(script)]
+    modules = ROOT / "build/eslint/node_modules"
+    return ["env", f"NODE_PATH={modules}", f"{modules}/.bin/eslint", "--config=tools/eslint/config.cjs", *names, str(script)]
 
 
 def record_of(command: list[str]) -> Path | None:
@@ -205,7 +207,7 @@ def main() -> int:
     cpp = [file for file in files if file.suffix in {".cpp", ".hpp"}]
     commands = script_commands(files, options.build) + tidy_commands(cpp, options.build)
     commands += java_commands(list(filter(is_ours, files)), list(filter(is_ours, new)), options.build)
-    commands += [eslint_command(file) for file in files if file.suffix == ".js"]
+    commands += [eslint_command(file) for file in files if file.suffix in {".js", ".cjs"}]
     with ThreadPoolExecutor(options.jobs) as pool:
         failed = list(pool.map(passes, commands)).count(False)
     print(f"lint: {len(files)} new files, {len(cpp)} of them C++; {failed} of {len(commands)} linter runs have findings")
