@@ -1,10 +1,14 @@
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(heapsum VERSION 0.10.0 LANGUAGES CXX)
-set(HEAPSUM_DATE 2027-01-06)  # of this version
+set(HEAPSUM_DATE 2027-01-08)  # of this version
 
-set(CMAKE_CXX_STANDARD 20)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "heapsum needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. See docs/install.md.")
+endif()
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are no C++ modules, and a scanned file is left out of unity builds
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 option(BUILD_SHARED_LIBS "Install the library as a shared one" OFF)
 if(BUILD_SHARED_LIBS)
@@ -28,8 +32,8 @@ if(HEAPSUM_WERROR)
   add_compile_options(-Werror)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # g++ 12 at -O3 sees both where they are not: in moves of std::variant, in sums of strings.
-  add_compile_options(-Wno-maybe-uninitialized -Wno-restrict)
+  # The optimizer reports this falsely in moves of std::variant.
+  add_compile_options(-Wno-maybe-uninitialized)
   if(CMAKE_UNITY_BUILD)
     # It takes a class that two files could not share for one that they do.
     add_compile_options(-Wno-subobject-linkage)
@@ -175,15 +179,20 @@ add_custom_command(OUTPUT commit.cpp
 target_sources(heapsum_options PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/commit.cpp)
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/commit.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 
+# The binaries also run where the system's C++ library is older than the compiler's, as on Debian 12.
+# Their copy is hidden, so that Z3 and fmt keep to the system's.
+add_library(heapsum_runtime INTERFACE)
+target_link_options(heapsum_runtime INTERFACE -static-libstdc++ LINKER:--exclude-libs,libstdc++.a)
+
 # heapsum-core has run, diff and compare for Javalite. The full build uses the same objects, so both builds share a folder.
 add_executable(heapsum-core EXCLUDE_FROM_ALL src/core/main.cpp)
-target_link_libraries(heapsum-core PRIVATE heapsum_cli)
+target_link_libraries(heapsum-core PRIVATE heapsum_cli heapsum_runtime)
 set_target_properties(heapsum-core PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 # Without a target of its own, a generated source waits for all modules that its module sees.
 add_custom_target(generated_sources DEPENDS page_assets.cpp commit.cpp source_digest.cpp)
 if(HEAPSUM_FULL)
   add_executable(heapsum src/commands/main.cpp src/commands/start.cpp)
-  target_link_libraries(heapsum PRIVATE heapsum_tool)
+  target_link_libraries(heapsum PRIVATE heapsum_tool heapsum_runtime)
   set_target_properties(heapsum PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 endif()
 include(cmake/precompiled.cmake)

@@ -1,9 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # heapsum with a JDK, Z3, Graphviz and the examples. docs/install.md shows how to use the image.
 
+FROM mambaorg/micromamba:2 AS micromamba
+
 FROM debian:12 AS build
 # With Git, heapsum --version names the commit.
-RUN apt-get update && apt-get install -y --no-install-recommends git
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+# ./dev installs GCC 16 and CMake 4.4 with it.
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
 WORKDIR /heapsum
 COPY . .
 RUN ./dev mpi && ./dev package

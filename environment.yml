@@ -5,8 +5,8 @@ channels:
   - nodefaults
 dependencies:
   # To build
-  - gxx
-  - cmake
+  - gxx >=16
+  - cmake >=4.4
   - ninja
   - ccache
   - cereal

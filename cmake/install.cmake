@@ -13,7 +13,7 @@ add_library(heapsum_library ${objects})
 set_target_properties(heapsum_library PROPERTIES
   OUTPUT_NAME heapsum EXPORT_NAME heapsum LINKER_LANGUAGE CXX
   VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR})
-target_compile_features(heapsum_library INTERFACE cxx_std_20)
+target_compile_features(heapsum_library INTERFACE cxx_std_23)
 target_include_directories(heapsum_library INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 target_link_libraries(heapsum_library PRIVATE fmt::fmt z3 zip z seccomp pugixml crypto utf8proc Threads::Threads)
 if(ICONV)

@@ -18,7 +18,7 @@ find_program(HEAPSUM_SHLIBDEPS dpkg-shlibdeps)
 if(HEAPSUM_SHLIBDEPS)
   set(CPACK_DEBIAN_TOOL_PACKAGE_SHLIBDEPS ON)
 else()
-  set(CPACK_DEBIAN_TOOL_PACKAGE_DEPENDS "libc6, libstdc++6, libgcc-s1, libfmt9, libz3-4, libzip4, zlib1g, libseccomp2, libpugixml1v5, libssl3, libutf8proc2")
+  set(CPACK_DEBIAN_TOOL_PACKAGE_DEPENDS "libc6, libgcc-s1, libfmt9, libz3-4, libzip4, zlib1g, libseccomp2, libpugixml1v5, libssl3, libutf8proc2")
 endif()
 
 set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_NAME libheapsum-dev)

@@ -4,7 +4,7 @@ if(NOT CMAKE_UNITY_BUILD OR NOT CMAKE_BUILD_TYPE STREQUAL "Release")
   return()
 endif()
 
-set(usual <algorithm> <array> <bit> <chrono> <cstdint> <deque> <functional> <iterator> <limits> <map>
+set(usual <algorithm> <array> <bit> <chrono> <cstdint> <deque> <expected> <functional> <iterator> <limits> <map>
           <memory> <optional> <set> <span> <sstream> <string> <string_view> <tuple> <unordered_map> <unordered_set>
           <utility> <variant> <vector> <fmt/format.h> <fmt/ranges.h>)
 # What works on a configuration of the machine reads all of its headers. Boost.Multiprecision and the JSON library stay

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # usage: bare_debian.sh [FILE.deb]
 # Installs the package on a minimal Debian 12 and uses it. Then it builds the Dockerfile's image from that package and uses it too.
-# Without a package, the Dockerfile's first stage compiles one, as in the release workflow.
+# Without a package, the Dockerfile's first stage compiles one, as in the release workflow, with the micromamba on the PATH.
 #
 # No container engine or image registry is needed: debootstrap makes the base image, and Buildah runs each step in a chroot.
 # This needs root and a mirror of Debian. HEAPSUM_KEEP_BARE names a folder that keeps the base system for the next run.
@@ -32,8 +32,9 @@ mkdir "$work/packages"
 if [ $# -gt 0 ]; then
   cp "$1" "$work/packages"
 else
+  install -D "$(command -v micromamba)" "$work/micromamba/bin/micromamba"
   logged "compiling the packages with the Dockerfile" \
-    "${buildah[@]}" build --pull-never --target packages --output "$work/packages" "$root"
+    "${buildah[@]}" build --pull-never --build-context "micromamba=$work/micromamba" --target packages --output "$work/packages" "$root"
 fi
 
 inside() { "${buildah[@]}" run "$container" -- env LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive "$@"; }

@@ -4,15 +4,19 @@
 set -euo pipefail
 shopt -s globstar
 cd "$(dirname "$0")/.."
-compiler="$(command -v clang++-16 || echo clang++-17)"  # older ones do not read the ranges of the standard library
+compiler="clang++-22"
+# Clang takes the standard library of the GCC that builds heapsum.
+gcc_folder="$(dirname "$("${CXX:-c++}" -print-libgcc-file-name)")"
+dialect=(-std=c++23 "--gcc-install-dir=$gcc_folder")
+runtime="-Wl,-rpath,$(dirname "$("${CXX:-c++}" -print-file-name=libstdc++.so.6)")"
 seconds="$1" target="$2"
 corpus="build/fuzz/$target"
 mkdir -p "$corpus"
 
 compile() {
-  "$compiler" -std=c++20 -g -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all \
+  "$compiler" "${dialect[@]}" -g -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all \
     -DHEAPSUM_CHECKS_ABORT -Iinclude -Iproofs-tests/support "$@" "proofs-tests/fuzz/${target}_fuzz.cpp" src/core/base/*.cpp \
-    -lfmt -lzip -lutf8proc -o "build/fuzz/${target}_fuzz"
+    -lfmt -lzip -lutf8proc "$runtime" -o "build/fuzz/${target}_fuzz"
 }
 
 # Writes each src/java/PATH.java as a string literal and compiles the models, as cmake/embed_java.cmake does.
@@ -24,7 +28,7 @@ embed_java() {
     { printf 'R"heapsum_java('; cat "$source"; echo ')heapsum_java"'; } > "$literal"
   done
   cmake -DOUT=build/fuzz/generated/models.cpp -DROOT="$PWD" -DJAVAC=javac -P cmake/compile_models.cmake
-  "$compiler" -std=c++20 -c -Iinclude -Isrc/java/models build/fuzz/generated/models.cpp -o build/fuzz/generated/models.o
+  "$compiler" "${dialect[@]}" -c -Iinclude -Isrc/java/models build/fuzz/generated/models.cpp -o build/fuzz/generated/models.o
   objects+=(build/fuzz/generated/models.o)
 }
 
@@ -55,7 +59,7 @@ room_objects() {
       echo "$folder $file"
     done
   done > build/fuzz/rooms.txt
-  xargs -P "$(nproc)" -L 1 -a build/fuzz/rooms.txt bash -c 'ccache '"$compiler"' -std=c++20 -g1 -O1 -c \
+  xargs -P "$(nproc)" -L 1 -a build/fuzz/rooms.txt bash -c 'ccache '"$compiler ${dialect[*]@Q}"' -g1 -O1 -c \
     -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all -Iinclude -I"$0" -DHEAPSUM_CHECKS_ABORT \
     -Ibuild/fuzz/generated \
     -DHEAPSUM_VERSION="\"fuzz\"" -DHEAPSUM_Z3_VERSION="\"\"" -o "build/fuzz/objects/${1%.cpp}.o" "$1"'
@@ -65,8 +69,8 @@ room_objects() {
 link() {
   rm -f build/fuzz/libheapsum.a
   ar qcs build/fuzz/libheapsum.a "${objects[@]}"
-  "$compiler" -std=c++20 -g1 -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all -Iinclude \
-    "proofs-tests/fuzz/${target}_fuzz.cpp" build/fuzz/libheapsum.a -lfmt -lzip -lutf8proc "$@" -o "build/fuzz/${target}_fuzz"
+  "$compiler" "${dialect[@]}" -g1 -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all -Iinclude \
+    "proofs-tests/fuzz/${target}_fuzz.cpp" build/fuzz/libheapsum.a -lfmt -lzip -lutf8proc "$runtime" "$@" -o "build/fuzz/${target}_fuzz"
 }
 
 # The examples, and what once went wrong.

@@ -30,7 +30,7 @@ jobs:
           tools/release/try_image.sh docker run --rm "heapsum:$VERSION"
           docker save "heapsum:$VERSION" | gzip > "dist/heapsum-$VERSION-image.tar.gz"
       - uses: actions/setup-node@v5
-        with: {node-version: 22}
+        with: {node-version: 26}
       - name: Package the extension
         run: ./dev editors --package && cp build/editors/*.vsix dist
       - name: Draft the release

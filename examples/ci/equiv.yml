@@ -22,6 +22,9 @@ jobs:
       - uses: actions/cache/restore@v5
         id: cache
         with: {path: /opt/heapsum/build/release/heapsum, key: "${{ steps.install.outputs.key }}"}
+      - uses: mamba-org/setup-micromamba@v2 # ./dev installs GCC 16 and CMake 4.4 with it
+        if: steps.cache.outputs.cache-hit != 'true'
+        with: {init-shell: none}
       - run: /opt/heapsum/dev build
         if: steps.cache.outputs.cache-hit != 'true'
       - uses: actions/cache/save@v5

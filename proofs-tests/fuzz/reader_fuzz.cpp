@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // libFuzzer target: any bytes are loaded or refused, and what loads survives printing.
 //
-//   clang++ -std=c++20 -g -O1 -fsanitize=fuzzer,address,undefined -Iinclude -Iproofs-tests/support
+//   clang++ -std=c++23 -g -O1 -fsanitize=fuzzer,address,undefined -Iinclude -Iproofs-tests/support
 //     proofs-tests/fuzz/reader_fuzz.cpp proofs-tests/support/generate/program_outline.cpp
 //     src/core/syntax/*.cpp src/core/base/*.cpp -lfmt -o build/reader_fuzz
 //   build/reader_fuzz -dict=proofs-tests/fuzz/javalite.dict CORPUS

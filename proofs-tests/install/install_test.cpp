@@ -110,7 +110,7 @@ TEST_F(Installed, IsFoundByPkgConfig) {
       "PKG_CONFIG_PATH=$(dirname $(find {}/prefix -name heapsum.pc)) pkg-config ", path());
   EXPECT_EQ(shell(config + "--exists heapsum").exit_code, 0);
   const ToolRun build =
-      shell(fmt::format("f=$({0} --cflags --libs heapsum) && c++ -std=c++20 "
+      shell(fmt::format("f=$({0} --cflags --libs heapsum) && c++ -std=c++23 "
                         "examples/library/null_finder.cpp $f -o {1}/by-hand 2>&1",
                         config, path()));
   ASSERT_EQ(build.exit_code, 0) << build.out;

@@ -43,7 +43,7 @@ PROJECT = {
     "src/a.cpp": SOURCE,
     "CMakePresets.json": """{"version": 3, "configurePresets":
         [{"name": "test", "generator": "Ninja", "binaryDir": "${sourceDir}/build/release"}]}""",
-    "CMakeLists.txt": """cmake_minimum_required(VERSION 3.22)
+    "CMakeLists.txt": """cmake_minimum_required(VERSION 4.4)
         project(a CXX)
         add_executable(a src/a.cpp)
         add_custom_target(tests DEPENDS a)

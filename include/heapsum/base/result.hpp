@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// Result<T, E>: a value or an error, never both. g++ 12 has no std::expected in C++20.
+// Result<T, E>: a value or an error, never both. Unlike std::expected, it checks each access in
+// every build, and the compiler warns where one is dropped.
 #pragma once
 
+#include <expected>
 #include <utility>
-#include <variant>
 
 #include <heapsum/base/check.hpp>
 
@@ -13,23 +14,21 @@ template <typename E>
 struct Failure {
   E error;
 };
-template <typename E>
-Failure(E) -> Failure<E>;
 
 template <typename T, typename E>
 class [[nodiscard]] Result {
  public:
-  Result(T value) : content_(std::in_place_index<0>, std::move(value)) {}
-  Result(Failure<E> f) : content_(std::in_place_index<1>, std::move(f.error)) {}
+  Result(T value) : content_(std::in_place, std::move(value)) {}
+  Result(Failure<E> f) : content_(std::unexpect, std::move(f.error)) {}
 
-  [[nodiscard]] bool ok() const { return content_.index() == 0; }
+  [[nodiscard]] bool ok() const { return content_.has_value(); }
   explicit operator bool() const { return ok(); }
-  [[nodiscard]] const T& value() const& { return HS_CHECK(ok()), std::get<0>(content_); }
-  [[nodiscard]] T&& value() && { return HS_CHECK(ok()), std::get<0>(std::move(content_)); }
-  [[nodiscard]] const E& error() const { return HS_CHECK(!ok()), std::get<1>(content_); }
+  [[nodiscard]] const T& value() const& { return HS_CHECK(ok()), *content_; }
+  [[nodiscard]] T&& value() && { return HS_CHECK(ok()), *std::move(content_); }
+  [[nodiscard]] const E& error() const { return HS_CHECK(!ok()), content_.error(); }
 
  private:
-  std::variant<T, E> content_;
+  std::expected<T, E> content_;
 };
 
 }  // namespace heapsum

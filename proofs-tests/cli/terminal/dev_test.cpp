@@ -36,26 +36,39 @@ class Dev {
   Dev() {
     shell("cp dev " + folder_.path());
     for (const char* tool : {"bash", "dirname", "nproc", "grep", "mktemp", "flock", "cat", "rm",
-                             "mkdir", "touch", "seq", "sh"})
+                             "mkdir", "touch", "seq", "sh", "ln", "chmod"})
       shell(fmt::format("mkdir -p {0}/bin && ln -s $(command -v {1}) {0}/bin/{1}", folder_.path(),
                         tool));
     put("id", kUser);
+    put_toolchain("16.2.0", "4.4.4");
+  }
+
+  /// `put("cmake", …)` says what this CMake does besides printing its version.
+  void put_toolchain(std::string_view gcc, std::string_view cmake) {
+    put("c++", fmt::format("#!/bin/sh\necho {}\n", gcc));
+    write("cmake", fmt::format("#!/bin/sh\n[ $1 = --version ] || exec cmake-work \"$@\"\n"
+                               "echo cmake version {}\n",
+                               cmake));
   }
 
   void put(const std::string& tool, std::string_view script) {
-    folder_.write("bin/" + tool, script);
-    shell("chmod +x " + folder_.path("bin/" + tool));
+    write(tool == "cmake" ? "cmake-work" : tool, script);
   }
 
   ToolRun run(const std::string& arguments, const std::string& says = {},
               const std::string& setting = {}) {
     return shell(
         fmt::format("cd {0} && export BUILD_SAYS='{1}' HEAPSUM_PROGRESS_SECONDS=86400 && "
-                    "CONDA_PREFIX= PATH={0}/bin {3} ./dev {2}",
+                    "CONDA_PREFIX= CXX= PATH={0}/bin {3} ./dev {2}",
                     folder_.path(), says, arguments, setting));
   }
 
  private:
+  void write(const std::string& tool, std::string_view script) {
+    folder_.write("bin/" + tool, script);
+    shell("chmod +x " + folder_.path("bin/" + tool));
+  }
+
   ScratchFolder folder_;
 };
 
@@ -81,7 +94,7 @@ TEST(Dev, NamesThePackagesThatItCannotInstall) {
   const ToolRun run = dev.run("build");
   EXPECT_EQ(run.exit_code, 1);
   EXPECT_TRUE(says(run.err, "dev: error: Debian packages are missing")) << run.err;
-  EXPECT_TRUE(says(run.err, "hint: apt-get install g++ cmake ninja-build")) << run.err;
+  EXPECT_TRUE(says(run.err, "hint: apt-get install libc6-dev binutils ninja-build")) << run.err;
 }
 
 TEST(Dev, NamesThePackagesWhereThereIsNoDebian) {
@@ -90,7 +103,7 @@ TEST(Dev, NamesThePackagesWhereThereIsNoDebian) {
   dev.put("ninja", kBuilds);
   const ToolRun run = dev.run("build");
   EXPECT_EQ(run.exit_code, 0) << run.err;
-  EXPECT_TRUE(says(run.err, "this is no Debian; what is needed has these names there: g++ cmake"))
+  EXPECT_TRUE(says(run.err, "this is no Debian; what is needed has these names there: libc6-dev"))
       << run.err;
 }
 
@@ -106,12 +119,42 @@ print(*(sum(costs[c] for c in costs if labels[c] == ["tier-slow", f"tenth-{n}"])
 TEST(Dev, InstallsTheFirstAlternativeThatTheSystemOffers) {
   Dev dev;
   dev.put("id", "#!/bin/sh\necho 0\n");
-  dev.put("dpkg", "#!/bin/bash\n[[ $2 != clang-1* ]] && echo 'Status: install ok installed'\n");
+  dev.put("dpkg", "#!/bin/bash\n[[ $2 != chromium* ]] && echo 'Status: install ok installed'\n");
   dev.put("apt-get", "#!/bin/sh\n");
   dev.put("env", "#!/bin/sh\necho \"$@\"; exit 1\n");
   dev.put("apt-cache", "#!/bin/bash\n[[ $2 =~ $BUILD_SAYS ]] && echo '  Candidate: 1:1.0'\n");
-  EXPECT_TRUE(says(dev.run("fuzz", "16|17").err, "recommends clang-16\n"));
-  EXPECT_TRUE(says(dev.run("fuzz", "17").err, "recommends clang-17\n"));
+  EXPECT_TRUE(says(dev.run("docs", "chromium").err, "recommends chromium\n"));
+  EXPECT_TRUE(says(dev.run("docs", "browser").err, "recommends chromium-browser\n"));
+}
+
+TEST(Dev, RefusesAnOldCompilerOrCMakeWithoutMicromamba) {
+  for (const auto& [gcc, cmake, exit_code] :
+       {std::tuple{"12", "4.4.4", 1}, std::tuple{"16.2.0", "3.25.1", 1},
+        std::tuple{"16.2.0", "4.3.9", 1}, std::tuple{"17", "5.0.0", 0}}) {
+    Dev dev;
+    dev.put("dpkg", kInstalled);
+    dev.put_toolchain(gcc, cmake);
+    dev.put("cmake", kConfigures);
+    dev.put("ninja", kHasBuilt);
+    const ToolRun run = dev.run("build");
+    EXPECT_EQ(run.exit_code, exit_code) << gcc << " " << cmake;
+    EXPECT_EQ(says(run.err, "needs GCC 16 as c++, and CMake 4.4"), exit_code == 1) << run.err;
+  }
+}
+
+TEST(Dev, ConfiguresWithTheToolchainThatMicromambaInstalls) {
+  Dev dev;
+  dev.put("dpkg", kInstalled);
+  dev.put_toolchain("12", "3.25.1");
+  dev.put("micromamba", R"sh(#!/bin/sh
+mkdir -p $4/bin && cd $4/bin && case $7 in
+  cmake*) printf '#!/bin/sh\nc++ "$@"; exit 3' > cmake ;;
+  *) printf '#!/bin/sh\necho new compiler "$@"' > $(bash -c 'echo $HOSTTYPE')-conda-linux-gnu-g++ ;;
+esac && chmod +x *
+)sh");
+  const ToolRun run = dev.run("build");
+  EXPECT_EQ(run.exit_code, 3);
+  EXPECT_TRUE(says(run.err, "new compiler --sysroot=/ --preset release\n")) << run.err;
 }
 
 /// Returns the run of a build that lacks all packages. `apt` is the body of apt-get, and waiting takes no time.

@@ -10,7 +10,7 @@ constexpr std::string_view kJoiner = "java/util/StringJoiner";
 
 Pieces pieces_of_number(NumberTerm n) {
   if (n.is_float()) return {{n, "f"}};
-  return n.is_literal() ? characters_of(std::to_string(n.value())) : Pieces{{n, "d"}};
+  return n.is_literal() ? characters_of(std::to_string(n.value())) : one_piece(n, "d");
 }
 
 void append(Pieces& to, const Pieces& more) { to.insert(to.end(), more.begin(), more.end()); }
@@ -73,20 +73,20 @@ std::optional<Pieces> units_of(World& world, const Run& run, Location text) {
 std::optional<Pieces> pieces_of(World& world, const Run& run, const Value& value) {
   if (const auto* n = std::get_if<NumberTerm>(&value)) return pieces_of_number(*n);
   if (const auto* f = std::get_if<Formula>(&value))
-    return f->is_constant() ? characters_of(f->is_true() ? "true" : "false") : Pieces{{*f, "b"}};
+    return f->is_constant() ? characters_of(f->is_true() ? "true" : "false") : one_piece(*f, "b");
   const Location l = location_of(value);
   if (!l.is_object()) return characters_of("null");
   const semantics::Object& object = run.config.heap[l];
   const ClassFacts& of = world.facts(object.of);
   if (const std::size_t n = run.element_at(l); n < run.elements.size() && !of.is_builder)
     return of.name == "java/lang/Integer" ? pieces_of_number(run.elements[n].hash)
-                                          : Pieces{{value, "s"}};
+                                          : one_piece(value, "s");
   if (run.is_opaque(l)) return run.texts.contains(l) ? run.texts.at(l).pieces : std::nullopt;
   if (of.name == classfile::kString || of.is_builder) return units_of(world, run, l);
   const auto slot = of.is_value ? world.slot_of(object, "value") : std::nullopt;
   if (!slot) return {};
   const Value& boxed = object.fields[slot->index()];
-  return of.name == "java/lang/Character" ? Pieces{{boxed, "c"}} : pieces_of(world, run, boxed);
+  return of.name == "java/lang/Character" ? one_piece(boxed, "c") : pieces_of(world, run, boxed);
 }
 
 /// The text of a joiner includes its suffix. Its fields stay readable, except the first, which marks it as opaque.
@@ -147,7 +147,7 @@ std::optional<Pieces> formatted_pieces(World& world, const Run& run, Location fo
       return {};
     at += static_cast<std::size_t>(found.length());
     if (found[1].matched) {
-      append(all, found[1] == "%" ? characters_of("%") : Pieces{{Reference(), "%n"}});
+      append(all, found[1] == "%" ? characters_of("%") : one_piece(Reference(), "%n"));
       continue;
     }
     const std::size_t index = found[2].matched ? std::stoul(found[2]) : ++used;

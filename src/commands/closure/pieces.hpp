@@ -17,5 +17,6 @@ std::optional<Pieces> with_piece(World& world, const Run& run, Location builder,
 std::optional<Pieces> formatted_pieces(World& world, const Run& run, Location format,
                                        Location arguments);
 Pieces characters_of(std::string_view ascii);
+inline Pieces one_piece(const Value& value, const char* notation) { return {{value, notation}}; }
 
 }  // namespace heapsum::closure

@@ -85,7 +85,7 @@ Run::Text text_of(World& world, const Run& run, const Value& value, const syntax
                                                           syntax::Type::Kind::character;
   Run::Text text = length_of(world, run, location_of(value));
   if (world.surface().is_pair())
-    text.pieces = is_character ? Pieces{{value, "c"}} : pieces_of(world, run, value);
+    text.pieces = is_character ? one_piece(value, "c") : pieces_of(world, run, value);
   return text;
 }
 

@@ -53,7 +53,7 @@ Shares Survey::divide(Memo& memo, TermId t, std::span<const KindSet> parts) {
   if (forced) return notes.renew(), Shares{{*forced}};
   if (!visit(memo, t)) return {};
   forced = only_part(notes.kinds, parts);
-  Shares shares = forced ? Shares{{*forced}} : divide_seen(memo, parts);
+  Shares shares = forced ? Shares(1, Share{*forced}) : divide_seen(memo, parts);
   if (forced || shares.empty()) memo.cases.push_all(seen_);
   seen_.clear();
   if (shares.size() == 1) notes.renew();

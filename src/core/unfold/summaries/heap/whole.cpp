@@ -123,7 +123,7 @@ Forest::Tree Whole::folded() {
 std::optional<std::vector<std::pair<Expr, std::size_t>>> Whole::way_to(const Expr& from,
                                                                        const Expr& goal,
                                                                        Exprs passed) {
-  if (is(from, goal)) return {{}};
+  if (is(from, goal)) return std::vector<std::pair<Expr, std::size_t>>{};
   if (!forest_.is_owned(from) || is_among(passed, from)) return std::nullopt;
   passed.push_back(from);
   const Exprs children = forest_.cell_at(from)->children.value_or(Exprs{});

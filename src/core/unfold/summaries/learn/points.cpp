@@ -9,7 +9,7 @@ namespace {
 /// Returns at most so many atoms, of which each difference has one.
 std::optional<std::vector<std::size_t>> cover(const std::vector<const Point*>& differences,
                                               Point allowed, std::size_t width) {
-  if (differences.empty()) return {{}};
+  if (differences.empty()) return std::vector<std::size_t>{};
   if (width == 0) return std::nullopt;
   Point first = *differences[0] & allowed;
   for (std::size_t i = 1; width == 1 && i < differences.size() && first.any(); ++i)
