@@ -61,8 +61,8 @@ INSTANTIATE_TEST_SUITE_P(
         "nodes_refusals", "nodes_statics", "nodes_unlinked", "sharing_constructors",
         "sharing_holders", "sharing_keys", "sharing_owners", "sharing_results", "tokens_inner",
         "tokens_keys", "tokens_others", "tokens_owners", "tokens_shared", "marks_boxes",
-        "marks_idioms", "marks_rings", "marks_shared", "marks_tests", "marks_tokens",
-        "marks_trees"),
+        "marks_idioms", "marks_rings", "marks_shared", "marks_tests", "marks_tokens", "marks_trees",
+        "members_guards", "members_heirs", "members_lists", "members_trees", "members_vacant"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

@@ -62,8 +62,9 @@ class OtherObjects {
   static constexpr Origins kFree = 32;       // such a one whose owner is null
   static constexpr Origins kOther = 64;      // an input of the class that is not asserted
   static constexpr Origins kPartOfOther = 128;
-  static constexpr Origins kOwn = 256;   // an asserted input, or a part of one
-  static constexpr Origins kPart = 512;  // such a part
+  static constexpr Origins kOwn = 256;     // an asserted input, or a part of one
+  static constexpr Origins kPart = 512;    // such a part
+  static constexpr Origins kWhole = 1024;  // such an input, which may be a node of another
   static constexpr const char* kElements = "[]";
 
   struct Reached {
@@ -85,7 +86,7 @@ class OtherObjects {
     std::vector<Origins>& locals = reach(program_.entry).locals;
     for (std::size_t slot = 0; slot <= entry.parameters.size(); ++slot)
       locals[slot] = asserted.contains(slot == 0 ? "this" : entry.parameters[slot - 1].name)
-                         ? kOwn
+                         ? kOwn | kWhole
                          : kUnknown | kOther;
   }
 
@@ -193,7 +194,7 @@ class OtherObjects {
     if (is_outer(holder.of, e.slot)) {
       // A node that knows its owner may have moved from the object that built it.
       const Origins strange = kUnknown | kFree | (owners_.fields.empty() ? 0 : kPart);
-      return fields_[e.field] | (value(e.object) & kOwn) |
+      return fields_[e.field] | ((value(e.object) & kOwn) != 0 ? kOwn | kWhole : 0) |
              ((value(e.object) & strange) != 0 ? kUnknown | kOther : 0);
     }
     const bool is_covered = links_.contains(e.field) && may_be_one(whole.type);
@@ -286,11 +287,12 @@ class OtherObjects {
   }
 
   /// Where nodes know their owner, one that the invariant has not reached may be part of another object. So may any node
-  /// with two owners.
+  /// with two owners, and an asserted object that is itself a node.
   Origins stored(const std::string& field, Origins holder, Origins what, Origins covered,
                  syntax::MethodId in) {
-    const Origins shared =
-        (owners_.fields.empty() ? 0 : kUnknown) | (owners_.are_shared ? kPart | kFree : 0);
+    const Origins shared = (owners_.fields.empty() ? 0 : kUnknown) |
+                           (owners_.are_shared ? kPart | kFree : 0) |
+                           (owners_.inherited.contains(field) ? kWhole : 0);
     may_break_ |= read_.contains(field) && (is_of_other(holder, in) || (holder & shared) != 0);
     hand_out(what & ~covered);
     add(fields_[field], what);

@@ -2,8 +2,8 @@
 #include "owners.hpp"
 
 #include <algorithm>
-#include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include <heapsum/syntax/children.hpp>
@@ -114,28 +114,35 @@ Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syn
   };
   const std::set<syntax::ClassId> tokens = compared_classes(program, invariant, of);
   Owners all;
-  std::map<std::string, syntax::ClassId> typed;  // with the class of the node
+  std::set<std::pair<std::string, syntax::ClassId>> typed;  // with each class of a node
+  std::set<std::string> inherited;
   for (const syntax::ExprId e : syntax::reached_code(program, program[invariant].body)) {
     const auto* read = std::get_if<syntax::ReadField>(&program[e].node);
     const syntax::Type type = program[e].type;
-    if (read == nullptr || read->of_class || type.kind != syntax::Type::Kind::object ||
-        is_below(program[read->object].type, of) ||
-        syntax::field(program, program[read->object].type.of, read->slot).is_ghost)
+    if (read == nullptr || read->of_class) continue;
+    const syntax::Type holder = program[read->object].type;
+    if (holder.kind != syntax::Type::Kind::object || is_below(holder, of) ||
+        syntax::field(program, holder.of, read->slot).is_ghost)
       continue;
+    if (syntax::is_subclass(program, of, holder.of)) inherited.insert(read->field);
+    if (type.kind != syntax::Type::Kind::object) continue;
     // Keys have these types too.
     const bool is_untyped = type.of == program.object || program[type.of].name == "Comparable";
     const bool is_typed =
         !is_untyped && (is_below(type, of) || syntax::is_subclass(program, of, type.of));
     if (is_typed || (is_untyped ? !tokens.empty() : tokens.contains(type.of)))
       all.fields.insert(read->field);
-    if (is_typed) typed.emplace(read->field, program[read->object].type.of);
+    if (is_typed) typed.emplace(read->field, holder.of);
   }
-  for (const auto& [field, node] : typed)
+  for (const auto& [field, node] : typed) {
+    all.certain.insert(field);
     for (const auto& [other, holder] : typed)
       all.are_shared |= field != other && syntax::is_subclass(program, node, holder);
+  }
   // Of several untyped fields, a null in one says nothing of the owner.
-  for (const std::string& field : all.fields)
-    if (typed.contains(field) || all.fields.size() == 1) all.certain.insert(field);
+  if (all.fields.size() == 1) all.certain = all.fields;
+  if (std::ranges::any_of(all.fields, [&](const std::string& f) { return inherited.contains(f); }))
+    all.inherited = std::move(inherited);
   return all;
 }
 

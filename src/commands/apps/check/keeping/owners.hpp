@@ -17,7 +17,9 @@ syntax::ExprId without_facts(const syntax::Program& program, syntax::ExprId e);
 struct Owners {
   std::set<std::string> fields{};
   std::set<std::string> certain{};  // of these; the others may be keys
-  bool are_shared = false;          // some node has two of them with the type of the class
+  /// If the class inherits an owner field, its objects are nodes too. These are the fields that the invariant reads in them.
+  std::set<std::string> inherited{};
+  bool are_shared = false;  // some node has two of them with the type of the class
 };
 Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syntax::ClassId of);
 
