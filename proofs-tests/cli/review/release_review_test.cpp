@@ -62,7 +62,8 @@ INSTANTIATE_TEST_SUITE_P(
         "sharing_holders", "sharing_keys", "sharing_owners", "sharing_results", "tokens_inner",
         "tokens_keys", "tokens_others", "tokens_owners", "tokens_shared", "marks_boxes",
         "marks_idioms", "marks_rings", "marks_shared", "marks_tests", "marks_tokens", "marks_trees",
-        "members_guards", "members_heirs", "members_lists", "members_trees", "members_vacant"),
+        "members_guards", "members_heirs", "members_lists", "members_trees", "members_vacant",
+        "composites_arguments", "composites_bases", "composites_nested", "composites_siblings"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

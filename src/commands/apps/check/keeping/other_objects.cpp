@@ -26,13 +26,14 @@ class OtherObjects {
         invariants_(syntax::invariant_methods(program_)),
         of_(kept.of),
         read_(kept.read),
-        owners_(owners_of(program_, kept.invariant, of_)),
         values_(program_.exprs.size()) {
     const syntax::Descent descent = syntax::descent_of(program_, {kept.invariant}, {});
     for (const auto& [holder, slot] : descent.links)
       if (const syntax::Field& f = syntax::field(program_, holder, slot);
           syntax::is_subclass(program_, holder, of_) || syntax::is_subclass(program_, of_, holder))
         if (may_be_one(f.type.resolved)) links_.insert(f.name);
+    owners_ = owners_of(program_, kept.invariant, of_,
+                        links_.empty() ? Nesting::flat : Nesting::recursive);
     for (const syntax::ExprId e : syntax::reached_code(program_, program_[kept.invariant].body))
       if (const auto* read = std::get_if<syntax::ReadField>(&program_[e].node);
           read != nullptr && read->of_class && read_.contains(read->field))
@@ -148,7 +149,7 @@ class OtherObjects {
     };
     if (!has(Owner::this_or_null) || (local(in, syntax::LocalSlot(0U)) & kOther) != 0)
       return local(in, slot);
-    return (local(in, slot) & ~kUnknown) | (has(Owner::is_this) ? kOwn | kPart : kFree);
+    return (local(in, slot) & ~(kUnknown | kWhole)) | (has(Owner::is_this) ? kOwn | kPart : kFree);
   }
 
   template <typename Node>
@@ -292,7 +293,7 @@ class OtherObjects {
                  syntax::MethodId in) {
     const Origins shared = (owners_.fields.empty() ? 0 : kUnknown) |
                            (owners_.are_shared ? kPart | kFree : 0) |
-                           (owners_.inherited.contains(field) ? kWhole : 0);
+                           (owners_.of_class_too.contains(field) ? kWhole : 0);
     may_break_ |= read_.contains(field) && (is_of_other(holder, in) || (holder & shared) != 0);
     hand_out(what & ~covered);
     add(fields_[field], what);
@@ -306,7 +307,7 @@ class OtherObjects {
   const std::vector<syntax::MethodId> invariants_;
   syntax::ClassId of_;
   const std::set<std::string>& read_;
-  const Owners owners_;
+  Owners owners_;
   std::set<syntax::FieldSlot> statics_;  // that the invariant reads
   std::set<std::string> links_;  // along which the invariant reaches further objects of the class
   std::map<syntax::MethodId, Reached> methods_;

@@ -17,11 +17,15 @@ syntax::ExprId without_facts(const syntax::Program& program, syntax::ExprId e);
 struct Owners {
   std::set<std::string> fields{};
   std::set<std::string> certain{};  // of these; the others may be keys
-  /// If the class inherits an owner field, its objects are nodes too. These are the fields that the invariant reads in them.
-  std::set<std::string> inherited{};
+  /// If the class has an owner field, its objects are nodes too. These are the fields that the invariant reads in them.
+  std::set<std::string> of_class_too{};
   bool are_shared = false;  // some node has two of them with the type of the class
 };
-Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syntax::ClassId of);
+
+/// Where the invariant descends into further objects of the class, their fields are links and not owners.
+enum class Nesting : std::uint8_t { flat, recursive };
+Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syntax::ClassId of,
+                 Nesting nesting);
 
 enum class Owner : std::uint8_t { is_this, this_or_null };
 
