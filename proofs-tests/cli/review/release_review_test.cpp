@@ -63,7 +63,8 @@ INSTANTIATE_TEST_SUITE_P(
         "tokens_keys", "tokens_others", "tokens_owners", "tokens_shared", "marks_boxes",
         "marks_idioms", "marks_rings", "marks_shared", "marks_tests", "marks_tokens", "marks_trees",
         "members_guards", "members_heirs", "members_lists", "members_trees", "members_vacant",
-        "composites_arguments", "composites_bases", "composites_nested", "composites_siblings"),
+        "composites_arguments", "composites_bases", "composites_nested", "composites_siblings",
+        "receivers_arguments", "receivers_children", "receivers_helpers", "receivers_structures"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

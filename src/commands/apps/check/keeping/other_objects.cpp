@@ -32,8 +32,7 @@ class OtherObjects {
       if (const syntax::Field& f = syntax::field(program_, holder, slot);
           syntax::is_subclass(program_, holder, of_) || syntax::is_subclass(program_, of_, holder))
         if (may_be_one(f.type.resolved)) links_.insert(f.name);
-    owners_ = owners_of(program_, kept.invariant, of_,
-                        links_.empty() ? Nesting::flat : Nesting::recursive);
+    owners_ = owners_of(program_, kept.invariant, of_, links_);
     for (const syntax::ExprId e : syntax::reached_code(program_, program_[kept.invariant].body))
       if (const auto* read = std::get_if<syntax::ReadField>(&program_[e].node);
           read != nullptr && read->of_class && read_.contains(read->field))

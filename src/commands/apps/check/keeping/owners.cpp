@@ -9,6 +9,8 @@
 #include <heapsum/syntax/children.hpp>
 #include <heapsum/syntax/reach.hpp>
 
+#include "node_reads.hpp"
+
 namespace heapsum::check {
 namespace {
 
@@ -61,45 +63,6 @@ std::set<syntax::ClassId> compared_classes(const syntax::Program& program,
   return all;
 }
 
-/// Returns the reads of fields whose object may be another than those which the invariant is given.
-std::set<syntax::ExprId> reads_of_nodes(const syntax::Program& program,
-                                        syntax::MethodId invariant) {
-  std::set<syntax::MethodId> methods = syntax::reached_methods(program, program[invariant].body);
-  methods.insert(invariant);
-  std::set<std::pair<syntax::MethodId, std::size_t>> variables;  // that may hold a node
-  std::set<syntax::ExprId> reads;
-  const auto is_node = [&](syntax::ExprId e, syntax::MethodId in) {
-    const syntax::Node& node = program[without_facts(program, e)].node;
-    const auto* variable = std::get_if<syntax::Variable>(&node);
-    return variable != nullptr ? variables.contains({in, variable->slot.index()})
-                               : !std::holds_alternative<syntax::Null>(node);
-  };
-  const auto follow = [&](syntax::ExprId e, syntax::MethodId in) {
-    const auto pass = [&](syntax::ExprId value, syntax::MethodId to, std::size_t slot) {
-      if (is_node(value, in)) variables.emplace(to, slot);
-    };
-    const syntax::Node& node = program[e].node;
-    if (const auto* let = std::get_if<syntax::Let>(&node)) pass(let->value, in, let->slot.index());
-    if (const auto* set = std::get_if<syntax::Assign>(&node))
-      pass(set->value, in, set->slot.index());
-    if (const auto* read = std::get_if<syntax::ReadField>(&node);
-        read != nullptr && !read->of_class && is_node(read->object, in))
-      reads.insert(e);
-    if (const auto* call = std::get_if<syntax::Invoke>(&node))
-      for (const syntax::MethodId m : syntax::targets_of(program, *call)) {
-        if (!call->of_class) pass(call->object, m, 0);
-        for (std::size_t i = 0; i < call->arguments.size(); ++i) pass(call->arguments[i], m, i + 1);
-      }
-  };
-  std::size_t known = 0;
-  do {
-    known = variables.size();
-    for (const syntax::MethodId m : methods)
-      for (const syntax::ExprId e : syntax::subexpressions(program, program[m].body)) follow(e, m);
-  } while (variables.size() > known);
-  return reads;
-}
-
 std::vector<ComparedField> compared_fields(const syntax::Program& program, syntax::ExprId test) {
   const std::vector<syntax::ExprId> sides = sides_of(program, test);
   std::vector<ComparedField> all;
@@ -148,7 +111,7 @@ syntax::ExprId without_facts(const syntax::Program& program, syntax::ExprId e) {
 }
 
 Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syntax::ClassId of,
-                 Nesting nesting) {
+                 const std::set<std::string>& links) {
   const auto is_below = [&](syntax::Type type, syntax::ClassId c) {
     return type.kind == syntax::Type::Kind::object && syntax::is_subclass(program, type.of, c);
   };
@@ -156,12 +119,12 @@ Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syn
   Owners all;
   std::set<std::pair<std::string, syntax::ClassId>> typed;  // with each class of a node
   std::set<std::string> of_class_too;
-  for (const syntax::ExprId e : reads_of_nodes(program, invariant)) {
+  for (const auto& [e, reached] : reads_of_nodes(program, invariant, links)) {
     const auto* read = &std::get<syntax::ReadField>(program[e].node);
     const syntax::Type type = program[e].type;
     const syntax::Type holder = program[read->object].type;
     if (holder.kind != syntax::Type::Kind::object ||
-        (nesting == Nesting::recursive && is_below(holder, of)) ||
+        (reached == NodeOrigin::links && is_below(holder, of)) ||
         syntax::field(program, holder.of, read->slot).is_ghost)
       continue;
     if (is_below(holder, of) || syntax::is_subclass(program, of, holder.of))

@@ -22,10 +22,9 @@ struct Owners {
   bool are_shared = false;  // some node has two of them with the type of the class
 };
 
-/// Where the invariant descends into further objects of the class, their fields are links and not owners.
-enum class Nesting : std::uint8_t { flat, recursive };
+/// The invariant descends along `links` into further objects of the class. Those are part of the receiver, and have no owner.
 Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syntax::ClassId of,
-                 Nesting nesting);
+                 const std::set<std::string>& links);
 
 enum class Owner : std::uint8_t { is_this, this_or_null };
 
