@@ -264,7 +264,7 @@ inline Tie tied(const syntax::Program& program, const semantics::Bounds& bounds,
   auto [engine, too_long] = concrete_runs(program, bounds, runs.at("lazy"), heaps);
   for (const std::size_t i : too_long)
     std::erase_if(*model, [prefix = fmt::format("heap {} concrete ", i)](const std::string& line) {
-      return line.starts_with(prefix) && line.find("r0/cut") != std::string::npos;
+      return line.starts_with(prefix) && line.contains("r0/cut");
     });
   for (const auto& [policy, e] : runs) engine.merge(policy_lines(program, policy, e, heaps));
   if (engine != *model)

@@ -125,7 +125,7 @@ const Intrinsic* find(const syntax::Program& program, MethodId m) {
 }
 
 Returned at_once(const Intrinsic& intrinsic, const Call& call) {
-  if (intrinsic.compute == most || intrinsic.types.find('[') != std::string_view::npos) return {};
+  if (intrinsic.compute == most || intrinsic.types.contains('[')) return {};
   if (intrinsic.compute == select_reference && !call.truth(0).is_constant()) return {};
   for (std::size_t i = 0; i < call.arguments.size(); ++i)
     if (intrinsic.types[i] == 'L' && is_symbolic(call.reference(i))) return {};

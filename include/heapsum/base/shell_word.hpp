@@ -12,8 +12,7 @@ namespace heapsum {
 /// Returns text that a POSIX shell reads as this one word.
 inline std::string shell_word(const std::string& word) {
   const auto is_plain = [](unsigned char c) {
-    return std::isalnum(c) != 0 ||
-           std::string_view("+,-./:=@_").find(static_cast<char>(c)) != std::string_view::npos;
+    return std::isalnum(c) != 0 || std::string_view("+,-./:=@_").contains(static_cast<char>(c));
   };
   if (!word.empty() && std::ranges::all_of(word, is_plain)) return word;
   std::string text = "'";

@@ -29,7 +29,7 @@ namespace heapsum::calls {
 /// As in jvm::TestRun.
 using Goals = std::set<std::string>;
 
-inline bool is_write(const std::string& name) { return name.find("#w") != std::string::npos; }
+inline bool is_write(const std::string& name) { return name.contains("#w"); }
 
 struct Branch {
   std::string method{};

@@ -12,7 +12,7 @@ inline constexpr std::string_view kTwin = "HeapsumNew";
 /// Returns "p/HeapsumNewC$D" for "p/C$D".
 inline std::string twin_name(std::string name) { return name.insert(name.rfind('/') + 1, kTwin); }
 
-inline bool is_twin(std::string_view name) { return name.find(kTwin) != std::string_view::npos; }
+inline bool is_twin(std::string_view name) { return name.contains(kTwin); }
 
 /// Gives each twin in a name, a descriptor or a sentence its original name.
 inline std::string without_twins(std::string text) {

@@ -66,10 +66,9 @@ TEST_P(StatedTerms, CannotBeAltered) {
     roles.insert(parts[2]);
     for (const std::string& other : alterations(parts[2], parts[3], parts[4])) {
       line = fmt::format("(declare-const elsewhere Ref) {}{})", parts.str(1), other);
-      const bool is_harmless =
-          std::ranges::any_of(GetParam().harmless, [&](const std::string& name) {
-            return original.find("(define-fun |" + name + '|') != std::string::npos;
-          });
+      const bool is_harmless = std::ranges::any_of(
+          GetParam().harmless,
+          [&](const std::string& name) { return original.contains("(define-fun |" + name + '|'); });
       EXPECT_EQ(has_counterexample(lines), !is_harmless) << line;
     }
     line = original;

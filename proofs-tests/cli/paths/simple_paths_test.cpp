@@ -163,7 +163,7 @@ TEST(SimplePaths, TheObjectsOfAReversedListHaveTheirNamesInTheInput) {
   for (const nlohmann::json& path : found["paths"]) {
     for (const nlohmann::json& object : path["heap"]["objects"]) {
       const std::string name = object["name"];
-      EXPECT_TRUE(name.starts_with("this") && name.find('@') == std::string::npos) << name;
+      EXPECT_TRUE(name.starts_with("this") && !name.contains('@')) << name;
       ++objects;
     }
   }

@@ -30,7 +30,7 @@ TEST(DroppedValues, NeedNoCommonTypeWhereverTheyAreDropped) {
           "(begin (try (throw (new Error)) (catch Error x {})) 0)",
           "(begin (while ((this $ n) = 7) (begin (this $ n := 0) {})) 0)"}) {
       const std::string body = fmt::format(fmt::runtime(around), mixed);
-      const bool has_loop = body.find("while") != std::string::npos;
+      const bool has_loop = body.contains("while");
       EXPECT_TRUE(
           ends(run_body(body), 0,
                has_loop ? "3 complete paths (3 returned)" : "2 complete paths (2 returned)"))

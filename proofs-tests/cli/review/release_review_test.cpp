@@ -32,7 +32,7 @@ TEST_P(ReleaseReview, EachInputHasItsRightAnswer) {
   std::size_t rows = 0;
   for (std::string line; std::getline(table, line);) {
     const std::vector<std::string> row = split_at(line, "\t");
-    if (line.starts_with('#') || row[0].find(names.at(1) + "/") == std::string::npos) continue;
+    if (line.starts_with('#') || !row[0].contains(names.at(1) + "/")) continue;
     ++rows;
     const ToolRun run = copy.run("unset HEAPSUM_SECOND_OPINION; " + row[0]);
     const std::string output = run.out + run.err;

@@ -62,7 +62,7 @@ TEST_F(PlainCommand, ChecksALambdaAloneOnlyIfCallersCanGetIt) {
   std::set<std::string> hidden;
   for (const json& m : found.at("methods"))
     if (const std::string entry = m.at("entry");
-        entry.find('$') != std::string::npos || m.at("verdict") == "violation")
+        entry.contains('$') || m.at("verdict") == "violation")
       hidden.insert(entry.substr(0, entry.rfind('$')));
   std::set<std::string> given;
   for (const std::string how : {"Itself", "Helper", "Element", "Comparator", "Stream", "Sorted"})

@@ -46,7 +46,7 @@ TEST_F(UsersFiles, EachOptionThatWritesAFileLeavesASourceUnchanged) {
   for (const std::string& line : lines)
     for (const char* source : {"Mine.java", "mine.javalite"})
       expect("heapsum " + std::string(line).replace(line.find('@'), 1, source), 1,
-             line.find("--plot") == std::string::npos ? "replaces no source" : "");
+             !line.contains("--plot") ? "replaces no source" : "");
   expect("heapsum run p.javalite --checkpoint Mine.java", 2, "another kind of file");
   expect("mkdir d; ln -s ../Mine.java d/defect-1.dot; heapsum check bad.javalite --dot d", 10,
          "replaces no source");

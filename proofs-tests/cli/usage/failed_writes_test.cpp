@@ -61,7 +61,7 @@ class Writes : public ::testing::Test, public InputFolder {
  private:
   /// The logged call is about a file, and not about the cache.
   static bool is_needed(const std::string& call) {
-    const auto has = [&](const char* part) { return call.find(part) != std::string::npos; };
+    const auto has = [&](const char* part) { return call.contains(part); };
     return has("/") && !has("cache") && !call.starts_with("write(2<");
   }
 

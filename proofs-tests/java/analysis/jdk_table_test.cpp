@@ -108,8 +108,7 @@ TEST(JdkTable, ItsJudgeFindsAWrongCellOfEachColumn) {
     std::ranges::replace(cell, '/', '.');
     const std::string column = cell.substr(0, cell.find(' ') + 1);
     EXPECT_TRUE(std::ranges::any_of(broken, [&](const std::string& line) {
-      return line.starts_with(column) &&
-             line.find(cell.substr(column.size()) + ":") != std::string::npos;
+      return line.starts_with(column) && line.contains(cell.substr(column.size()) + ":");
     })) << cell;
   }
 }

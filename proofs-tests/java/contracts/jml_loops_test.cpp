@@ -99,7 +99,7 @@ TEST(JmlLoops, AWrongInvariantIsAViolationThatNamesIt) {
   for (const auto& [from, to] : changes)
     EXPECT_TRUE(std::ranges::any_of(found["defects"], [&, &clause = to](const nlohmann::json& d) {
       const std::string text = d["where"]["text"];
-      return text.starts_with("loop_invariant") && text.find(clause) != std::string::npos;
+      return text.starts_with("loop_invariant") && text.contains(clause);
     })) << to;
 }
 

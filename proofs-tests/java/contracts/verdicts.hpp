@@ -15,8 +15,8 @@ inline void expect_named_verdicts(const nlohmann::json& found, std::size_t at_le
   for (const nlohmann::json& m : found["methods"]) {
     const std::string entry = m["entry"];
     const std::string method = entry.substr(entry.rfind('.'));
-    const bool is_wrong = method.find("Wrong") != std::string::npos;
-    const bool is_open = method.find("Open") != std::string::npos;
+    const bool is_wrong = method.contains("Wrong");
+    const bool is_open = method.contains("Open");
     EXPECT_EQ(m["verdict"] == "violation", is_wrong) << m.dump(1);
     EXPECT_EQ(m["verdict"] == "inconclusive", is_open) << m.dump(1);
   }

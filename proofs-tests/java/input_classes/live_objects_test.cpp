@@ -101,7 +101,7 @@ class LoweredMethod {
   [[nodiscard]] bool has_doubt(const Live& live) const {
     return std::ranges::any_of(live.steps, [&](const std::string& step) {
       const std::size_t dot = step.find('.');
-      return dot != std::string::npos && doubts_.find(step.substr(dot) + " ") != std::string::npos;
+      return dot != std::string::npos && doubts_.contains(step.substr(dot) + " ");
     });
   }
 

@@ -23,7 +23,7 @@ void expect_open_because(const nlohmann::json& found, const std::vector<std::str
   for (const nlohmann::json& m : found["methods"]) {
     if (m["verdict"] != "inconclusive") continue;
     EXPECT_TRUE(std::ranges::any_of(reasons, [&](const std::string& words) {
-      return m["reasons"].dump().find(words) != std::string::npos;
+      return m["reasons"].dump().contains(words);
     })) << m.dump(1);
   }
 }
@@ -77,8 +77,7 @@ TEST(ProgramClasses, AFieldOfASingletonMayHoldTheWrapperThatACallLeft) {
   expect_named_verdicts(found, 7);
   EXPECT_EQ(std::ranges::count_if(found["unconfirmed"],
                                   [](const nlohmann::json& defect) {
-                                    return defect.dump().find("UnsupportedOperationException") !=
-                                           std::string::npos;
+                                    return defect.dump().contains("UnsupportedOperationException");
                                   }),
             3)
       << found["unconfirmed"].dump(1);

@@ -83,7 +83,7 @@ TEST_P(PrintedProgram, HasThePathsOfEachMethod) {
   const Compiled classes(fmt::format("examples/{}.java", GetParam()));
   std::size_t methods = 0, paths = 0;
   for (const auto& file : std::filesystem::recursive_directory_iterator(classes.path())) {
-    const bool is_nested = file.path().stem().string().find('$') != std::string::npos;
+    const bool is_nested = file.path().stem().string().contains('$');
     if (file.path().extension() != ".class" || is_nested) continue;  // all_classes has nested ones
     const auto targets = programs::targets_of(wanted(file.path()), {}, 0);
     ASSERT_TRUE(targets.ok()) << targets.error();

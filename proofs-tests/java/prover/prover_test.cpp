@@ -291,7 +291,7 @@ TEST(ProverInCheck, AProofMakesAMethodOnListsSafeUnlessInductionIsOff) {
   const nlohmann::json found = checked_loop(kNotNull, kCounts);
   EXPECT_EQ(found["verdict"], "safe");
   EXPECT_EQ(found["methods"][0]["proof"]["result"], "proved");
-  EXPECT_TRUE(found["assumptions"].dump().find("type-arguments") != std::string::npos);
+  EXPECT_TRUE(found["assumptions"].dump().contains("type-arguments"));
   const nlohmann::json without = checked_loop(kNotNull, kCounts, {"--induction", "off"});
   EXPECT_EQ(without["verdict"], "inconclusive");
   EXPECT_FALSE(without["methods"][0].contains("proof"));

@@ -354,8 +354,7 @@ class ReadableReports : public ::testing::Test {
 TEST_F(ReadableReports, TextHasPathsFromTheWorkingFolderAndNoGeneratedNames) {
   for (const char* command : {"scan app/src", "check app/src --replay off -v"}) {
     const ToolRun found = run(command);
-    EXPECT_TRUE(("\n" + found.out).find("\napp/src/pay/Bill.java:3: ") != std::string::npos)
-        << found.out;
+    EXPECT_TRUE(("\n" + found.out).contains("\napp/src/pay/Bill.java:3: ")) << found.out;
     EXPECT_TRUE(ends(found, 10, "IntStream.of(1).map(...).sum() / n"));
     EXPECT_TRUE(says(found, "division by zero: 4 / k")) << found.out;
     EXPECT_TRUE(says(found, "division by zero: l1 / access")) << found.out;

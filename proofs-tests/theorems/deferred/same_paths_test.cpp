@@ -67,7 +67,7 @@ std::string walk_by_two(const std::string& write) {
       " (while ((n != null) and ((n $ next) != null)) (var N m := (n $ next) in (begin {} (n := (m "
       "$ next)))))"
       " n)))))) (N m))",
-      write.find(" a)") != std::string::npos ? " [N a]" : "", write);
+      write.contains(" a)") ? " [N a]" : "", write);
 }
 
 TEST(DeferredSets, FindNoNullBeyondTheBoundWithoutTryingEachCycle) {

@@ -66,7 +66,7 @@ class Reader {
   std::string infix(std::string_view table) {
     if (!rest_.starts_with(' ')) return {};
     const std::string_view spaced = rest_.substr(0, rest_.find(' ', 1) + 1);
-    if (spaced.empty() || table.find(spaced) == std::string_view::npos) return {};
+    if (spaced.empty() || !table.contains(spaced)) return {};
     expect(spaced);
     return std::string(spaced.substr(1, spaced.size() - 2));
   }

@@ -267,7 +267,7 @@ class RandomSmtSummaries : public ::testing::TestWithParam<std::tuple<std::strin
     Questions questions(solver, summary, tally);
     for (const Sample& sample : samples) questions.check(sample);
     // A search for floats takes solvers too long.
-    if (text->find("Float") == std::string::npos) questions.check_paths();
+    if (!text->contains("Float")) questions.check_paths();
   }
 
   static Trial trial() {

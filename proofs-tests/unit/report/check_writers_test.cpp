@@ -41,7 +41,7 @@ class CheckWriters : public ::testing::Test {
     return out.str();
   }
   [[nodiscard]] bool has(const std::string& words, const report::CheckStyle& style = {}) const {
-    return text(style).find(words) != std::string::npos;
+    return text(style).contains(words);
   }
 
   report::CheckFindings findings_;

@@ -177,8 +177,7 @@ class Sampler {
     if (!names.left_by_earlier_calls.empty() || type->parameters.size() != input.arguments.size())
       return false;
     // The constructor of an inner class always gets its outer object.
-    if (names.entry_method == "<init>" && names.entry_owner.find('$') != std::string::npos)
-      return false;
+    if (names.entry_method == "<init>" && names.entry_owner.contains('$')) return false;
     const java::JavaView view(task_.program(), names);
     return std::ranges::all_of(input.objects, [&](const InputHeap::Object& o) {
       const java::Layout* layout = view.layout(o.of);

@@ -13,8 +13,7 @@ namespace {
 constexpr std::string_view kSpaces = " \t\r\n\f";
 
 bool has_mark(std::string_view comment) {
-  return comment.find("heapsum: ignore") != std::string_view::npos ||
-         comment.find("heapsum:ignore") != std::string_view::npos;
+  return comment.contains("heapsum: ignore") || comment.contains("heapsum:ignore");
 }
 
 bool has_annotation(std::string_view code) {
@@ -48,7 +47,7 @@ class Outline::Reader {
   void read(std::string_view token) {
     if (token.starts_with("//") || token.starts_with("/*"))
       comment(token);
-    else if (kSpaces.find(token[0]) != std::string_view::npos)
+    else if (kSpaces.contains(token[0]))
       part_.code += part_.code.ends_with(' ') ? "" : " ";
     else
       code(token);
@@ -106,7 +105,7 @@ std::set<std::string> Outline::documented_for(std::string_view method) const {
   const std::string head = " " + std::string(method) + "(";
   std::set<std::string> all;
   for (const Part& part : parts_)
-    if (part.code.find(head) != std::string::npos) add_documented(part.comments, all);
+    if (part.code.contains(head)) add_documented(part.comments, all);
   return all;
 }
 

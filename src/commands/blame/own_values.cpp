@@ -113,8 +113,7 @@ bool OwnValues::is_accepted(std::string_view name, int depth) const {
   if (file == nullptr || depth > kDeepest || (depth > 0 && classfile::is_of_the_runtime(name)))
     return false;
   const auto names_it = [&](std::string_view text) {
-    return text.find(fmt::format("L{};", name)) != std::string_view::npos ||
-           text.find(fmt::format("L{}<", name)) != std::string_view::npos;
+    return text.contains(fmt::format("L{};", name)) || text.contains(fmt::format("L{}<", name));
   };
   const auto takes_it = [&](const Method& m) {
     const std::string_view text = m.signature.value_or(m.descriptor);

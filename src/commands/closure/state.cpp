@@ -99,7 +99,7 @@ class StateWriter {
           0, n < run_.elements.size() ? run_.elements[n].hash : world_.terms().symbol(unused));
     }
     const ClassFacts& of = world_.facts(object.of);
-    const bool is_node = !of.is_array && (!of.is_jdks || of.name.find('$') != std::string::npos);
+    const bool is_node = !of.is_array && (!of.is_jdks || of.name.contains('$'));
     const std::uint32_t in_tables = world_.objects_in_tables(object.of);
     std::uint32_t& count = counts_[{object.of, is_in_new_version_}];
     if (is_node && ++count > state_.size + in_tables) {

@@ -89,8 +89,7 @@ StaticFacts World::look_up(FieldSlot slot) {
       flags_.emplace(start->flag, start->of);
   const lower::FieldOrigin origin = lower::origin_of(program(), names(), *program().statics, slot);
   const std::string& owner = flags_.contains(slot) ? flags_.at(slot) : origin.owner;
-  if (program()[*program().statics].fields[slot.index()].name.find("unknown-order") !=
-      std::string::npos)
+  if (program()[*program().statics].fields[slot.index()].name.contains("unknown-order"))
     return {.salt = StaticFacts::Salt::seed};
   if (owner == "java/util/ImmutableCollections" &&
       analysis::is_among(origin.name, "SALT32L REVERSE"))

@@ -54,12 +54,11 @@ OldFile old_file_at(const GeneratedFile& file) {
   const std::string& old = read.value();
   const std::string content = without_checksum(old);
   const bool has_checksum = content != old;
-  if (has_checksum &&
-      old.find(std::string(kBeforeChecksum) + checksum_of(content)) == std::string::npos)
+  if (has_checksum && !old.contains(std::string(kBeforeChecksum) + checksum_of(content)))
     return OldFile::edited;
   if (content == file.text) return OldFile::replaceable;
   const std::string mark = "Made by heapsum " + file.command;
-  if (old.find(mark) == std::string::npos) return OldFile::foreign;
+  if (!old.contains(mark)) return OldFile::foreign;
   if (!has_checksum) return OldFile::without_checksum;
   return origin_of(content) == origin_of(file.text) ? OldFile::replaceable
                                                     : OldFile::of_other_class;

@@ -112,7 +112,7 @@ std::string take_encoding(std::string& bytes, TextKind kind, const std::string& 
     }
   if (named.empty()) return std::string(kUtf8);
   const bool is_utf8_json = kind == TextKind::json && first_malformed(bytes) == std::string::npos &&
-                            bytes.find('\0') == std::string::npos;
+                            !bytes.contains('\0');
   return is_utf8_json ? std::string(kUtf8) : named;
 }
 
@@ -164,7 +164,7 @@ Result<std::string, std::string> decode_text(const std::string& name, std::strin
 
 bool is_known_encoding(const std::string& encoding) {
   // Behind a slash iconv takes options, with which it would drop or replace characters.
-  return encoding.find('/') == std::string::npos && ToUtf8(encoding).is_open();
+  return !encoding.contains('/') && ToUtf8(encoding).is_open();
 }
 
 Diagnostic not_utf8(std::size_t offset) {

@@ -18,7 +18,7 @@ bool is_baseline_text(std::string_view bytes) {
   if (!text) return false;
   const std::size_t first = text.value().find_first_not_of(" \t\n");
   return first != std::string::npos && text.value()[first] == '{' &&
-         text.value().find("\"heapsum_baseline\"") != std::string::npos;
+         text.value().contains("\"heapsum_baseline\"");
 }
 
 bool is_certificate_text(std::string_view bytes) {
@@ -27,9 +27,8 @@ bool is_certificate_text(std::string_view bytes) {
 
 /// Lowering writes no comment at the top, and gives each entry the limits of Java.
 bool is_lowered_text(std::string_view bytes) {
-  return bytes.starts_with("((") &&
-         bytes.find(":independent-iterations") != std::string_view::npos &&
-         bytes.find(":stack") != std::string_view::npos;
+  return bytes.starts_with("((") && bytes.contains(":independent-iterations") &&
+         bytes.contains(":stack");
 }
 
 /// The name of a method or class comes first, and nothing but comments follows. A specification file declares its class.
@@ -42,7 +41,7 @@ bool is_contract_text(std::string_view bytes) {
 }
 
 bool is_disagreement_text(std::string_view bytes) {
-  return bytes.find("\n; To repeat the disagreement: heapsum diff") != std::string_view::npos;
+  return bytes.contains("\n; To repeat the disagreement: heapsum diff");
 }
 
 }  // namespace

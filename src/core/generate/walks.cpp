@@ -198,8 +198,7 @@ class WalkMaker {
       const char of = text[++i];
       std::vector<std::string_view> options;
       for (const Production& p : kProductions)
-        if (p.of == of && has(p.feature) &&
-            (depth > 0 || options.empty() || p.text.find('#') == std::string_view::npos))
+        if (p.of == of && has(p.feature) && (depth > 0 || options.empty() || !p.text.contains('#')))
           options.push_back(p.text);
       all += expanded(choices_.among(options), depth - 1);
     }

@@ -43,9 +43,7 @@ constexpr auto kExtensions = std::to_array<Extension>({{".csv", "csv"},
 
 bool is_format_chosen(const CLI::App& command) {
   const CLI::Option* reports = command.get_option_no_throw("--report");
-  const auto has_no_file = [](const std::string& report) {
-    return report.find('=') == std::string::npos;
-  };
+  const auto has_no_file = [](const std::string& report) { return !report.contains('='); };
   return command.count("--format") > 0 ||
          (reports != nullptr && std::ranges::any_of(reports->results(), has_no_file));
 }

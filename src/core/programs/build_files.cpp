@@ -32,9 +32,7 @@ std::optional<std::string> build_file_with_only_junit_5(const std::string& progr
     for (const char* name : kBuildFiles) {
       if (!fs::is_regular_file(folder / name, missing)) continue;
       const auto text = read_file(folder / name);
-      const auto has = [&](const char* word) {
-        return text && text.value().find(word) != std::string::npos;
-      };
+      const auto has = [&](const char* word) { return text && text.value().contains(word); };
       if (std::ranges::any_of(kOfJUnit4, has)) return {};
       if (!found && std::ranges::any_of(kOfJUnit5, has))
         found = fs::proximate(folder / name, missing).string();

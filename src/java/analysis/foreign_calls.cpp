@@ -104,10 +104,8 @@ Hooks Callbacks::hooks_used_by(const std::string& owner, const classfile::Method
   const bool has_inert_arguments = std::all_of(arguments, is_inert.end(), std::identity());
   const Klass& type = code_.hierarchy().find(owner);
   // A stream may have any stage, and so may the iterator of one.
-  if (owner.starts_with("java/util/stream/") ||
-      ref.descriptor.find("/Iterable;") != std::string_view::npos ||
-      ref.descriptor.find("/Enumeration;") != std::string_view::npos ||
-      ref.descriptor.find("/Supplier;") != std::string_view::npos)
+  if (owner.starts_with("java/util/stream/") || ref.descriptor.contains("/Iterable;") ||
+      ref.descriptor.contains("/Enumeration;") || ref.descriptor.contains("/Supplier;"))
     return printing.with(comparing).with({iteration, task});
   if (owner == "java/io/PrintStream" || is_among(owner, "*Exception *Error *Throwable"))
     return has_inert_arguments && (ref.name == "<init>" || owner.ends_with("Stream")) ? Hooks{value}
@@ -120,8 +118,7 @@ Hooks Callbacks::hooks_used_by(const std::string& owner, const classfile::Method
   const Hooks own = hooks_declared_by(type, ref.name);
   if (own.has(task) && owner != classfile::kObject) return Hooks::all();
   // A CharSequence is read by toString, and Set.of prints an element that it gets twice.
-  const bool may_print =
-      ref.descriptor.find("/CharSequence;") != std::string_view::npos || ref.name.starts_with("of");
+  const bool may_print = ref.descriptor.contains("/CharSequence;") || ref.name.starts_with("of");
   return comparing.with(own.without({text})).with(may_print ? printing : Hooks{});
 }
 

@@ -28,7 +28,7 @@ std::set<SiteId> results_of(OwnCode& code, Escape& escape, const OwnMethod& m) {
     // The points-to graph has no types: the JDK may return whatever it was given.
     const bool is_result = type != kObject && std::ranges::count(returned, id) > 0 &&
                            code.hierarchy().is_below(escape.site(id).type, type);
-    return !is_result && result.find(escape.site(id).type) == std::string_view::npos;
+    return !is_result && !result.contains(escape.site(id).type);
   });
   return all;
 }

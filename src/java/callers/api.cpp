@@ -37,7 +37,7 @@ bool is_woven_in(const ClassFile& c, const Method& m) {
   const auto serves_member = [](const Method& one) {
     return analysis::is_among(one.name, "*$contract *$mock *$code *$model");
   };
-  if (m.name.find('$') == std::string_view::npos) return false;
+  if (!m.name.contains('$')) return false;
   bool is_numbered = false;
   for (std::size_t at = 1; at < m.name.size(); ++at)
     is_numbered |= m.name[at - 1] == '$' && m.name[at] >= '0' && m.name[at] <= '9';

@@ -96,7 +96,7 @@ std::vector<ReadMember> read_members(Api& api, const ClassFile& c, const std::st
   const auto is_visible = [&](const ClassFile& owner, classfile::AccessFlags flags,
                               const std::string& text) {
     return !flags.is_synthetic() && names.insert(text).second && !flags.is_static() &&
-           text.find('$') == std::string::npos &&
+           !text.contains('$') &&
            (flags.is_public() ||
             (is_inside && !flags.is_private() && package_of(owner.name) == package));
   };

@@ -147,7 +147,7 @@ class ChosenJava {
     if (stem.ends_with(']')) stem = stem.substr(0, stem.find('[')) + "s";
     for (std::size_t i = 0; i < stem.size() && stem[i] >= 'A' && stem[i] <= 'Z'; ++i)
       stem[i] = static_cast<char>(stem[i] - 'A' + 'a');
-    const bool is_taken = kTaken.find(" " + stem + " ") != std::string_view::npos || stem == type ||
+    const bool is_taken = kTaken.contains(" " + stem + " ") || stem == type ||
                           std::ranges::any_of(script_.slots, [&](const Slot& s) {
                             return s.type.starts_with(stem + ".");
                           });

@@ -150,7 +150,7 @@ Result<Helper, std::string> built(const Variant& variant, const std::string& hom
       archive.emplace(kJavacArchive, std::move(*bytes));
   }
   // A JVM that cannot write archives refuses to start when it is asked for one.
-  const bool is_rejected = end.output.find(".java:") != std::string::npos;
+  const bool is_rejected = end.output.contains(".java:");
   if (!end.is_success() && !is_rejected) end = cage::run_program(javac({}), patience);
   auto classes = end.is_success() ? class_files_below(folder, Cache::kLargestEntry) : std::nullopt;
   if (!classes) {

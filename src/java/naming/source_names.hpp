@@ -69,7 +69,7 @@ class SourceNames {
     const syntax::Method& callee = program_[call.target];
     return callee.kind != syntax::Method::Kind::abstract &&
            lower::is_in_model(program_, callee.body) &&
-           lower::source_member(program_, call.method).find('$') != std::string::npos;
+           lower::source_member(program_, call.method).contains('$');
   }
 
   const syntax::Program& program_;

@@ -28,8 +28,8 @@ std::vector<WrittenTest> tests_in(const std::string& text) {
   std::vector<WrittenTest> all;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {
-    const bool is_java = line.find("() throws Throwable {") != std::string::npos;
-    if (!is_java && line.find("(static bool ") == std::string::npos) continue;
+    const bool is_java = line.contains("() throws Throwable {");
+    if (!is_java && !line.contains("(static bool ")) continue;
     const std::size_t end =
         std::min({line.find("_returns"), line.find("_throws"), line.find("_fails")});
     if (end == std::string::npos) continue;

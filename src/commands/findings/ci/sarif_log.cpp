@@ -22,9 +22,8 @@ std::string uri(const std::string& file) {
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~/";
   std::string text;
   for (const char c : file)
-    text += kKept.find(c) != std::string_view::npos
-                ? std::string{c}
-                : fmt::format("%{:02X}", static_cast<unsigned char>(c));
+    text +=
+        kKept.contains(c) ? std::string{c} : fmt::format("%{:02X}", static_cast<unsigned char>(c));
   return file.starts_with('/') ? "file://" + text : text;
 }
 

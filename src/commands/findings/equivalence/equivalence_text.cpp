@@ -22,9 +22,8 @@ namespace {
 void write_labelled(std::string_view label, const std::string& text, std::ostream& out) {
   constexpr std::size_t kLabelWidth = 8;
   // Wrapping would turn the spaces of a string into one, and split a statement that people copy.
-  const bool is_statement =
-      (label.empty() || label == "calls") && text.find("; ") == std::string::npos;
-  const bool is_kept_whole = is_statement || text.find("  ") != std::string::npos;
+  const bool is_statement = (label.empty() || label == "calls") && !text.contains("; ");
+  const bool is_kept_whole = is_statement || text.contains("  ");
   for (const std::string& line :
        is_kept_whole ? std::vector{text} : wrapped(text, kLineWidth - kLabelWidth - 2)) {
     fmt::print(out, "  {}{}\n", padded(label, kLabelWidth), line);

@@ -26,7 +26,7 @@ bool is_internal(std::string_view java_name) {
   return java_name.starts_with(models::kAbstractPackage);
 }
 
-bool is_inner(std::string_view java_name) { return java_name.find('$') != std::string_view::npos; }
+bool is_inner(std::string_view java_name) { return java_name.contains('$'); }
 
 }  // namespace
 

@@ -88,7 +88,7 @@ class Guesser {
   [[nodiscard]] std::string name_of_slot(std::size_t slot) const {
     const std::string& name = frame_.names[slot];
     // No variable of a Java source has a hyphen.
-    const bool is_woven = m_.program.is_from_class_files() && name.find('-') != std::string::npos;
+    const bool is_woven = m_.program.is_from_class_files() && name.contains('-');
     return is_woven || m_.program.temporaries.contains(name) ? "" : name;
   }
 

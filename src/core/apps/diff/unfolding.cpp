@@ -106,7 +106,7 @@ class FlowComparison {
   void disagree(std::string what, const Config& end,
                 const std::optional<semantics::InputHeap>& input) {
     const auto source = task_.target.front_end();
-    auto& d = walked_.disagreement.emplace();
+    auto& d = walked_.disagreement.emplace(report::DiffFindings::Disagreement{});
     d.what = std::move(what);
     d.parting.where = word(end.outcome().kind);
     if (end.outcome().kind != semantics::OutcomeKind::returned)

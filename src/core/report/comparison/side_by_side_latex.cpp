@@ -30,7 +30,7 @@ struct TabularColumns {
 /// Returns an upper bound on the width of the text in Computer Modern.
 double typeset_width(std::string_view text) {
   const auto width_of = [](char c) {
-    const auto is_in = [&](std::string_view all) { return all.find(c) != std::string_view::npos; };
+    const auto is_in = [&](std::string_view all) { return all.contains(c); };
     if (is_in(".,il")) return 2.8;
     if (is_in(" -()fjrst")) return 4.0;
     if (is_in("0123456789acegoz")) return 5.0;

@@ -105,9 +105,8 @@ std::size_t reading_cost(const ConditionForm& form) {
 
 bool is_hard_to_read(const Conjuncts& texts) {
   return std::ranges::any_of(texts, [](std::string_view text) {
-    return std::ranges::any_of(std::array{" or ", " and ", " then "}, [&](const char* word) {
-      return text.find(word) != std::string::npos;
-    });
+    return std::ranges::any_of(std::array{" or ", " and ", " then "},
+                               [&](const char* word) { return text.contains(word); });
   });
 }
 

@@ -35,7 +35,7 @@ std::string SummaryFile::without_ite(const Passage& passage) {
   constexpr std::string_view kIte = "(ite ";
   std::string text = passage.text;
   const std::string& sort = passage.sort;
-  if (uses_assertions_ || sort.empty() || text.find(kIte) == std::string::npos) return text;
+  if (uses_assertions_ || sort.empty() || !text.contains(kIte)) return text;
   if (sort.starts_with("Float")) use_assertions();  // few solvers combine arrays with floats
   const std::string chooser = symbol(prefix_ + "if/" + sort), call = "(" + chooser + " ";
   for (auto at = text.find(kIte); at != std::string::npos; at = text.find(kIte, at + call.size()))

@@ -74,8 +74,8 @@ std::string xml_escaped(std::string_view text) {
 std::string csv_cell(std::string_view text) {
   std::string cell = printable(text);
   const std::size_t first = cell.find_first_not_of(" \t\r\n");
-  const bool is_formula = first != std::string::npos && cell != "-" &&
-                          std::string_view("=+-@").find(cell[first]) != std::string_view::npos;
+  const bool is_formula =
+      first != std::string::npos && cell != "-" && std::string_view("=+-@").contains(cell[first]);
   if (is_formula) cell.insert(0, "'");
   // Some locales separate cells by semicolons or tabs.
   if (cell.find_first_of(",;\t\"\r\n") == std::string::npos) return cell;
@@ -87,7 +87,7 @@ std::string csv_cell(std::string_view text) {
 std::string markdown_escaped(std::string_view text) {
   std::string result;
   for (const char c : printable(text)) {
-    if (std::string_view("\\`*_[]<>|&~$").find(c) != std::string_view::npos) result += '\\';
+    if (std::string_view("\\`*_[]<>|&~$").contains(c)) result += '\\';
     result += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
   }
   return result;
@@ -106,7 +106,7 @@ std::string latex_escaped(std::string_view text) {
       case '[':
       case '*': result += {'{', c, '}'}; break;  // the end of the line before would read them
       default:
-        if (std::string_view("#$%&_{}").find(c) != std::string_view::npos) result += '\\';
+        if (std::string_view("#$%&_{}").contains(c)) result += '\\';
         result += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
     }
   }

@@ -59,7 +59,7 @@ InvariantAudit::InvariantAudit(OwnCode& code, Escape& escape, std::vector<const 
       holder_{clauses_[0]->place.owner},
       is_static_(clauses_[0]->place.method->flags.is_static()) {
   for (const OwnMethod& m : code.methods())
-    if (!is_static_ && m.is_root && m.place.method->name.find('$') == std::string_view::npos &&
+    if (!is_static_ && m.is_root && !m.place.method->name.contains('$') &&
         (code.hierarchy().is_below(m.place.owner->name, holder_.type->name) || preserves(m)))
       find_shared_links(m);
   for (const OwnMethod* clause : clauses_)

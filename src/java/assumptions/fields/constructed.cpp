@@ -84,7 +84,7 @@ class Conjunction {
     for (const auto& [parameter, value] : bound_)
       for (auto at = term.find(parameter); at != std::string::npos; at = term.find(parameter))
         term.replace(at, parameter.size(), value);
-    return term.find("{parameter ") == std::string::npos ? term : "";
+    return !term.contains("{parameter ") ? term : "";
   }
 
   void add(const std::string& condition) {
@@ -117,7 +117,7 @@ std::string constructed(OwnCode& code, Escape& escape, const FieldPlace& field) 
   std::string all;
   for (const std::string& one : disjuncts)
     all = all.empty() ? one : fmt::format("({} or {})", all, one);
-  return all.find(field_text("p0", field)) == std::string::npos ? "" : all;
+  return !all.contains(field_text("p0", field)) ? "" : all;
 }
 
 }  // namespace heapsum::assumptions

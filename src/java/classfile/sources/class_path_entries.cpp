@@ -33,8 +33,7 @@ std::vector<std::string> jars_matching(const std::string& wildcard) {
     const std::string name = at->path().filename().string();
     std::error_code broken;
     const bool is_jar = name.ends_with(".jar") || name.ends_with(".JAR");
-    if (is_jar && name.find(':') == std::string::npos && at->exists(broken))
-      jars.push_back(folder + name);
+    if (is_jar && !name.contains(':') && at->exists(broken)) jars.push_back(folder + name);
   }
   std::ranges::sort(jars);
   return jars;
@@ -96,7 +95,7 @@ class EntryList {
       const fs::path named = (jar.parent_path() / *path).lexically_normal();
       std::error_code missing;
       const fs::path whole = fs::canonical(named, missing);
-      if (missing || whole.string().find(':') != std::string::npos) continue;
+      if (missing || whole.string().contains(':')) continue;
       // Java takes a URL for a folder only if it ends in a slash, as `.` and `..` do once they are resolved.
       const bool is_usable = named.has_filename() ? is_archive(whole) : is_admitted(whole, jar);
       if (is_usable) linked.push_back(whole.string());

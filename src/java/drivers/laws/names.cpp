@@ -194,8 +194,7 @@ class Matcher {
 
  private:
   [[nodiscard]] bool is_named(std::string_view words) const {
-    return any_word(
-        words, [&](std::string_view word) { return name_.find(word) != std::string_view::npos; });
+    return any_word(words, [&](std::string_view word) { return name_.contains(word); });
   }
 
   [[nodiscard]] bool has(std::string_view word) const {

@@ -79,7 +79,7 @@ std::string nested_laws(const std::string& statements) {
   constexpr std::string_view kHead = "public final class";
   std::string all;
   for (const auto& [name, text] : kLawSources) {
-    if (statements.find(name) == std::string::npos && all.find(name) == std::string::npos) continue;
+    if (!statements.contains(name) && !all.contains(name)) continue;
     std::string member(text.substr(text.find('\n') + 1));
     member.replace(member.find(kHead), kHead.size(), "static final class");
     for (const char c : member) {

@@ -201,9 +201,9 @@ std::string erased(std::string_view type) {
 std::string java_type(const std::string& type) {
   if (type == "\\bigint") return "long";
   const std::string name = erased(type);
-  const bool is_of_jml = type.find('\\') != std::string::npos || name.starts_with("JML") ||
-                         name == "seq" || name == "set" || name == "map" || name == "string" ||
-                         name == "array" || name == "real" || name == "var";
+  const bool is_of_jml = type.contains('\\') || name.starts_with("JML") || name == "seq" ||
+                         name == "set" || name == "map" || name == "string" || name == "array" ||
+                         name == "real" || name == "var";
   return is_of_jml ? "" : type;
 }
 

@@ -28,7 +28,7 @@ void add_candidates(const Outline& outline, const std::string& written_name,
                     std::vector<std::string>& into) {
   const std::string name = top_level_of(written_name.substr(0, written_name.find('<')));
   if (std::ranges::count(outline.types, name, &TypeOutline::simple) > 0) return;
-  if (name.find('.') != std::string::npos) return into.push_back(as_path(name));
+  if (name.contains('.')) return into.push_back(as_path(name));
   for (const std::string& import : outline.imports)
     if (import.ends_with("." + name)) return into.push_back(as_path(top_level_of(import)));
   into.push_back(outline.package.empty() ? name : as_path(outline.package + "." + name));

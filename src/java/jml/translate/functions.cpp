@@ -53,8 +53,7 @@ Java Translator::function(const Tree& t) {
   }
   if (word.is("\\type")) {
     const std::string type = written(words_, t.type.begin, t.type.end);
-    if (type.find('<') != std::string::npos)
-      return not_checked(word.where, "\\type of a generic type");
+    if (type.contains('<')) return not_checked(word.where, "\\type of a generic type");
     return {joined(copied(t.type), ".class")};
   }
   if (t.parts.empty())

@@ -52,8 +52,7 @@ void note_default_locale(Body& b, const MethodRef& ref) {
     return one.method == ref.name && one.owner == ref.owner.name;
   });
   if (use == kLocaleUses.end() || classfile::is_of_the_runtime(b.method.owner().name) ||
-      ref.descriptor.find("Ljava/util/Locale;") != std::string_view::npos ||
-      !b.hierarchy.method(ref))
+      ref.descriptor.contains("Ljava/util/Locale;") || !b.hierarchy.method(ref))
     return;
   const std::string marker(use->marker);
   const SymbolId hole = b.symbols.hole("locale " + marker, [marker](World& w) -> Filler {

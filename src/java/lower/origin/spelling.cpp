@@ -41,7 +41,7 @@ std::string source_variable(std::string_view name) { return with_dollars(without
 
 std::string source_member(const syntax::Program& program, std::string_view name) {
   name = without_number(name);
-  if (name.find('-') == std::string_view::npos) return std::string(name);
+  if (!name.contains('-')) return std::string(name);
   if (const std::size_t of = name.find("-of-"); of != std::string_view::npos)
     return with_dollars(name.substr(0, of));
   std::size_t longest = 0;
@@ -56,7 +56,7 @@ std::string source_type(std::string_view name) {
   if (name.starts_with(kArray))
     return source_type(name.substr(kArray.size(), name.size() - kArray.size() - 1)) + "[]";
   if (name == "bool") return "boolean";
-  if (name.find("--Lambda-") != std::string_view::npos) return "lambda";
+  if (name.contains("--Lambda-")) return "lambda";
   if (name.ends_with(kFieldsOfInterface)) name.remove_suffix(kFieldsOfInterface.size());
   std::string written;
   for (const char c : without_prefix("Class-", name)) written += c == '-' ? '.' : c;
@@ -86,9 +86,7 @@ bool is_accessor(std::string_view lowered) {
   return lowered.starts_with("access-") && number.size() == kDigits && is_numeral(number);
 }
 
-bool is_class_of_call_site(std::string_view lowered_class) {
-  return lowered_class.find("--") != std::string_view::npos;
-}
+bool is_class_of_call_site(std::string_view lowered_class) { return lowered_class.contains("--"); }
 
 bool may_be_lowered_as(std::string_view java_method, std::string_view lowered) {
   if (java_method == "<init>") return lowered.starts_with("init-");
@@ -112,7 +110,7 @@ MethodRole role_by_name(std::string_view method) {
     return MethodRole::same_value;
   if (is_numeral(without_prefix("constant-", method))) return MethodRole::constant;
   if (method.ends_with("-of-any")) return MethodRole::on_anything;
-  return method.find("-of-") == std::string_view::npos ? MethodRole::method : MethodRole::of_super;
+  return !method.contains("-of-") ? MethodRole::method : MethodRole::of_super;
 }
 
 }  // namespace heapsum::lower

@@ -27,7 +27,7 @@ std::set<std::string> classes_in_brackets(const auto& declared) {
     if (text[at] == '<') ++depth;
     if (text[at] == '>') --depth;
     if (depth > 0 && text[at] == '[') all.emplace("[Ljava/lang/Object;");
-    if (depth > 0 && text[at] == 'L' && kBeforeType.find(text[at - 1]) != std::string_view::npos)
+    if (depth > 0 && text[at] == 'L' && kBeforeType.contains(text[at - 1]))
       all.emplace(text.substr(at + 1, text.find_first_of("<;:", at) - at - 1));
   }
   return all;

@@ -235,9 +235,8 @@ EntryRole entry_role(const Contracted* source, const ClassFile& in, const classf
   if (is([&](const jml::Declared& d) { return d.promises || (d.is_pure && is_relied_on); }))
     return EntryRole::obliged;
   if (is([](const jml::Declared&) { return true; })) return EntryRole::usual;
-  return source->is_specification() && method.name.find('$') == std::string_view::npos
-             ? EntryRole::undeclared
-             : EntryRole::none;
+  return source->is_specification() && !method.name.contains('$') ? EntryRole::undeclared
+                                                                  : EntryRole::none;
 }
 
 bool has_obligations(const Contracted* source, const std::string& internal_class) {

@@ -15,7 +15,7 @@ namespace heapsum::programs {
 
 std::string Entry::shown() const {
   std::string name = method.substr(0, method.find('('));
-  if (name.find('.') != std::string::npos) return name;
+  if (name.contains('.')) return name;
   return fmt::format("{}.{}", classfile::java_name(owner), name);
 }
 

@@ -69,7 +69,7 @@ bool is_submodule(const fs::path& folder) {
   const auto list = read_text_file(*repository / ".gitmodules", TextKind::brackets, "");
   const std::string line =
       fmt::format("path = {}\n", whole.lexically_relative(*repository).string());
-  return list && (list.value() + "\n").find(line) != std::string::npos;
+  return list && (list.value() + "\n").contains(line);
 }
 
 }  // namespace

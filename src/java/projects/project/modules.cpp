@@ -64,8 +64,7 @@ std::vector<std::string> gradle_source_folders(const fs::path& script) {
   std::vector<std::string> blocks(
       1);  // the heads of the open blocks, and then the statement so far
   const auto is_within = [&](const char* word) {
-    return std::ranges::any_of(
-        blocks, [&](const std::string& b) { return b.find(word) != std::string::npos; });
+    return std::ranges::any_of(blocks, [&](const std::string& b) { return b.contains(word); });
   };
   for (std::string line; std::getline(lines, line);) {
     for (std::size_t at = 0; at < std::min(line.size(), line.find("//")); ++at) {
@@ -242,7 +241,7 @@ bool may_be_main_code(const std::string& path) {
                                        part == "buildSrc" || part == "target" || part == "build" ||
                                        (part.starts_with('.') && !part.ends_with('.'));
                               }) &&
-         ("/" + path + "/").find("/src/it/") == std::string::npos;
+         !("/" + path + "/").contains("/src/it/");
 }
 
 std::vector<std::string> resources_around(const fs::path& target) {

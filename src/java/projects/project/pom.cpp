@@ -35,7 +35,7 @@ std::string with_properties(std::string text, const pugi::xml_node& project) {
   };
   constexpr int kLongestChain = 4;  // of properties that name each other
   constexpr std::size_t kLongestPath = 4096;
-  for (int n = 0; n < kLongestChain && text.find("${") != std::string::npos; ++n)
+  for (int n = 0; n < kLongestChain && text.contains("${"); ++n)
     for (const pugi::xpath_node& property : project.select_nodes("properties/*"))
       if (text.size() < kLongestPath)
         replace(property.node().name(), trimmed_text_of(property.node()));
@@ -73,8 +73,7 @@ Pom pom_in(const std::filesystem::path& folder) {
   else if (document.child("project").empty())
     add_gap("its root element is not <project>");
   for (const std::string& name : pom.modules)
-    if (name.find("${") != std::string::npos)
-      add_gap(fmt::format("it does not define the property in {}", name));
+    if (name.contains("${")) add_gap(fmt::format("it does not define the property in {}", name));
   return pom;
 }
 

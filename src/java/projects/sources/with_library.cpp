@@ -26,7 +26,7 @@ bool is_there(const std::string& class_path, std::string_view name) {
 bool names(const std::string& text, const LibraryClass& c) {
   const std::string whole = classfile::java_name(c.name);
   const std::string package = whole.substr(0, whole.rfind('.'));
-  const auto has = [&](const std::string& part) { return text.find(part) != std::string::npos; };
+  const auto has = [&](const std::string& part) { return text.contains(part); };
   return has(whole) || (has(package + ".*") && has(whole.substr(package.size() + 1)));
 }
 
@@ -61,8 +61,7 @@ Result<cage::RunEnd, std::string> compile_with_library(const Wanted& wanted,
 
   const auto is_missed = [&](const LibraryClass& c) {
     const std::string whole = classfile::java_name(c.name), &said = end.value().output;
-    return names(said, c) ||
-           said.find(whole.substr(0, whole.rfind('.')) + ".*") != std::string::npos;
+    return names(said, c) || said.contains(whole.substr(0, whole.rfind('.')) + ".*");
   };
   if (supplied.empty() && std::ranges::none_of(library(), is_missed)) return end;
   const std::size_t before = supplied.size();

@@ -19,8 +19,7 @@ programs::Wanted beside_project(const programs::Project& project, const std::str
   wanted.more = java_options(wanted).exclude = {};
   java_options(wanted).include = std::move(generated);
   for (std::string& method : wanted.assumed)
-    if (method.find('.') == std::string::npos)
-      method.insert(0, classfile::java_name(project.files()[0]) + ".");
+    if (!method.contains('.')) method.insert(0, classfile::java_name(project.files()[0]) + ".");
   return wanted;
 }
 

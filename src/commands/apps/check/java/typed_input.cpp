@@ -71,8 +71,7 @@ class TypedTerms {
         (!is_array && !field.owner.starts_with("java/util/")))
       return nullptr;
     if (syntax::field(program, holder, slot).type.resolved.of != program.object) return outer;
-    const bool is_of_entry =
-        field.name.starts_with("val") && field.owner.find('$') != std::string::npos;
+    const bool is_of_entry = field.name.starts_with("val") && field.owner.contains('$');
     const std::size_t argument = is_of_entry ? 1 : 0;
     if (argument >= outer->arguments.size()) return nullptr;  // the map in a set
     add_test(t, outer->arguments[argument]);

@@ -83,7 +83,7 @@ unfold::Names names_as_written(const programs::Target& target, const report::Fro
     const std::string name = source.method_name(m);
     const report::PlaceInSource at = report::describe(source, target.program[m].body);
     const bool is_of_clause =
-        name.find('$') != std::string::npos &&
+        name.contains('$') &&
         std::ranges::any_of(target.clauses, [&](const programs::ClausePlace& clause) {
           return clause.line == at.line && clause.file == at.file;
         });

@@ -46,9 +46,8 @@ class MemberPairs {
 
   /// Neither the user nor the program refers to the member by its name.
   [[nodiscard]] bool is_anonymous(const MemberName& member) const {
-    if (std::ranges::any_of(kept_, [&](const std::string& given) {
-          return given.find(member.name) != std::string::npos;
-        }))
+    if (std::ranges::any_of(kept_,
+                            [&](const std::string& given) { return given.contains(member.name); }))
       return false;
     for (const Side side : {Side::before, Side::after}) {
       const classfile::ConstantPool& pool = files_[side].file(member.owner)->pool;

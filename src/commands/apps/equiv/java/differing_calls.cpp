@@ -131,9 +131,8 @@ std::vector<std::string> steps_to(const Reading& last, const std::string& also,
     if (!calls::prepares(*--r)) continue;
     const std::string& text = r->expression;
     const auto is_needed = [&](const std::string& name) {
-      return std::ranges::any_of(std::string_view(".[) "), [&](char next) {
-        return needed.find(name + next) != std::string::npos;
-      });
+      return std::ranges::any_of(std::string_view(".[) "),
+                                 [&](char next) { return needed.contains(name + next); });
     };
     const std::size_t at = text.find("iterator_");
     if ((r->seen.kind != Reading::kDeclared || !is_needed(calls::text_of(r->seen))) &&

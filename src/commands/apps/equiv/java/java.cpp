@@ -307,11 +307,11 @@ class JavaVersions : public Versions {
 
   void add_notes() {
     for (const auto& [member, old_name] : files_.renamed_members)
-      if (member.name.find('$') == std::string::npos)
+      if (!member.name.contains('$'))
         notes.push_back(fmt::format("{}.{} is compared as {}.", classfile::java_name(member.owner),
                                     member.name, old_name));
     for (const auto& [name, old_name] : files_.renamed)
-      if (name.find('$') == std::string::npos)
+      if (!name.contains('$'))
         notes.push_back(fmt::format("The class {} is compared as {}.", classfile::java_name(name),
                                     classfile::java_name(old_name)));
     std::map<std::string, std::set<std::string>> fields;

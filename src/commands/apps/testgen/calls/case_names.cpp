@@ -34,7 +34,7 @@ std::string result_suffix(const jvm::TestRun& run) {
   if (kind == jvm::Seen::kString && value.units.size() <= kLongest)
     return value.units.empty() ? "Empty"
                                : capitalized_word(calls::literal_of(run.seen[0]).value_or(""));
-  if (std::string_view("BSIJ").find(kind) == std::string_view::npos) return {};
+  if (!std::string_view("BSIJ").contains(kind)) return {};
   if (value.bits > kLargest || value.bits < -kLargest) return value.bits < 0 ? "Negative" : "Large";
   return fmt::format("{}{}", value.bits < 0 ? "Minus" : "", std::abs(value.bits));
 }
@@ -53,7 +53,7 @@ std::string mark_of(std::string words, std::string_view prefix) {
   std::ranges::replace_if(
       words, [](char c) { return c == '(' || c == ')' || c == ','; }, ' ');
   for (const auto& [mark, name] : kMarks)
-    if (words.find(mark) != std::string::npos) return fmt::format("{}{}", prefix, name);
+    if (words.contains(mark)) return fmt::format("{}{}", prefix, name);
   return {};
 }
 

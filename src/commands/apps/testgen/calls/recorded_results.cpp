@@ -70,7 +70,7 @@ class RecordReader {
     const bool is_silent = object == &record_ || std::ranges::any_of(repeated_, is_holder);
     run_.seen.push_back(is_silent ? jvm::Seen{} : seen_in(object));
     if (is_silent || s.role != drivers::Role::observer) return;
-    const bool is_path = s.expression.find('.') != std::string::npos;
+    const bool is_path = s.expression.contains('.');
     if (object == nullptr && is_path) add_reading(latest(), {jvm::Seen::kNull});
     if (object == nullptr || !is_mutable_class(s.descriptor)) return;
     const auto [first, is_new] = names_.try_emplace(object, latest());
@@ -82,9 +82,8 @@ class RecordReader {
   /// A JVM may iterate over a hash table in another order, also inside an iterator of the program.
   void add_iteration() {
     if (std::ranges::any_of(heap_.objects, [](const java::Object& o) {
-          return classfile::is_of_the_runtime(o.of) && o.of.find("Linked") == std::string::npos &&
-                 (o.of.find("Map") != std::string::npos || o.of.find("Set") != std::string::npos ||
-                  o.of.find("Hash") != std::string::npos);
+          return classfile::is_of_the_runtime(o.of) && !o.of.contains("Linked") &&
+                 (o.of.contains("Map") || o.of.contains("Set") || o.of.contains("Hash"));
         }))
       return;
     add_reading("java.util.Iterator iterator_1 = " + latest(),
