@@ -162,10 +162,9 @@ def eslint_command(script: Path) -> list[str]:
     """The page joins the scripts of a folder, so each may use the top-level names of the others."""
     others = "".join(other.read_text() for other in sorted(script.parent.glob("*.js")) if other != script)
     declared = re.findall(r"^(?:async )?(const|let|class|function)[ *]+(\w+)", others, re.M)
-    names = ",".join(f"{name}:{str(kind == 'let').lower()}" for kind, name in declared)
+    names = [f"--global={name}{':true' if kind == 'let' else ''}" for kind, name in declared]
     modules = ROOT / "build/eslint/node_modules"
-    return ["env", f"NODE_PATH={modules}", f"{modules}/.bin/eslint", "--config=tools/eslint/config.cjs",
-            *([f"--global={names}"] if names else []), str(script)]
+    return ["env", f"NODE_PATH={modules}", f"{modules}/.bin/eslint", "--config=tools/eslint/config.cjs", *names, str(script)]
 
 
 def record_of(command: list[str]) -> Path | None:
