@@ -90,10 +90,20 @@ class NodeReads {
         widen(variables_[{m, i + 1}], value(argument));
       result = std::max(result, value(program_[m].body));
     }
-    // A cast or a test for null returns its argument. All callers share such a method, so its body would say too little.
-    const bool is_check = e.of_class && program_[e.target].is_library && !e.arguments.empty() &&
-                          program_[e.arguments[0]].type.is_reference();
-    return is_check ? widest(e.arguments) : result;
+    // All callers share a cast or a test for null, so its body would say too little.
+    return e.of_class && result != NodeOrigin::argument && loads_no_reference(e.target)
+               ? widest(e.arguments)
+               : result;
+  }
+
+  [[nodiscard]] bool loads_no_reference(syntax::MethodId m) const {
+    return std::ranges::none_of(syntax::reached_code(program_, program_[m].body),
+                                [&](syntax::ExprId e) {
+                                  const syntax::Expr& expr = program_[e];
+                                  return expr.type.is_reference() &&
+                                         (std::holds_alternative<syntax::ReadField>(expr.node) ||
+                                          std::holds_alternative<syntax::ReadElement>(expr.node));
+                                });
   }
 
   const syntax::Program& program_;

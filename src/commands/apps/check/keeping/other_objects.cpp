@@ -185,8 +185,8 @@ class OtherObjects {
   Origins step(const syntax::ReadField& e, const syntax::Expr& whole, syntax::MethodId in) {
     const syntax::Type holder = program_[e.object].type;
     if (e.of_class || holder.kind != syntax::Type::Kind::object) {
-      // All objects share a static table. A sentinel has an implied invariant instead.
-      const bool is_shared = statics_.contains(e.slot) &&
+      // All objects share a static table. A sentinel has an implied invariant instead, and the JDK keeps its own caches.
+      const bool is_shared = statics_.contains(e.slot) && source_.is_users(current_) &&
                              whole.type.kind == syntax::Type::Kind::object &&
                              !syntax::is_linked_class(program_, whole.type.of);
       return kUnknown | kOther | (is_shared ? kPartOfOther : 0);
