@@ -65,6 +65,7 @@ class OtherObjects {
   static constexpr Origins kOwn = 256;     // an asserted input, or a part of one
   static constexpr Origins kPart = 512;    // such a part
   static constexpr Origins kWhole = 1024;  // such an input, which may be a node of another
+  static constexpr Origins kGiven = 2048;  // an argument that is not asserted, or what it leads to
   static constexpr const char* kElements = "[]";
 
   struct Reached {
@@ -87,7 +88,7 @@ class OtherObjects {
     for (std::size_t slot = 0; slot <= entry.parameters.size(); ++slot)
       locals[slot] = asserted.contains(slot == 0 ? "this" : entry.parameters[slot - 1].name)
                          ? kOwn | kWhole
-                         : kUnknown | kOther;
+                         : kUnknown | kOther | (slot > 0 ? kGiven : 0);
   }
 
   Reached& reach(syntax::MethodId m) {
@@ -148,7 +149,8 @@ class OtherObjects {
     };
     if (!has(Owner::this_or_null) || (local(in, syntax::LocalSlot(0U)) & kOther) != 0)
       return local(in, slot);
-    return (local(in, slot) & ~(kUnknown | kWhole)) | (has(Owner::is_this) ? kOwn | kPart : kFree);
+    return (local(in, slot) & ~(kUnknown | kWhole | kGiven)) |
+           (has(Owner::is_this) ? kOwn | kPart : kFree);
   }
 
   template <typename Node>
@@ -282,15 +284,16 @@ class OtherObjects {
     // A new object holds only what the method has stored.
     if ((holder & (kOwn | kUnknown | kFree | kOther)) == 0) return fields_[field];
     const bool is_own = read_.contains(field) && (holder & (kUnknown | kFree | kOther)) == 0;
-    return fields_[field] | (is_own ? kOwn | kPart : kUnknown) |
+    return fields_[field] | (holder & kGiven) | (is_own ? kOwn | kPart : kUnknown) |
            (is_own && is_link ? kLinked : kOther) | (is_of_other(holder, in) ? kPartOfOther : 0);
   }
 
-  /// Where nodes know their owner, one that the invariant has not reached may be part of another object. So may any node
-  /// with two owners, and an asserted object that is itself a node.
+  /// A node among the arguments may be part of another object. Where nodes know their owner, so may each that the invariant
+  /// has not reached, each with two owners, and an asserted object that is itself a node.
   Origins stored(const std::string& field, Origins holder, Origins what, Origins covered,
                  syntax::MethodId in) {
-    const Origins shared = (owners_.fields.empty() ? 0 : kUnknown) |
+    const bool is_of_node = field != kElements && source_.is_users(current_);
+    const Origins shared = (is_of_node ? kGiven : 0) | (owners_.fields.empty() ? 0 : kUnknown) |
                            (owners_.are_shared ? kPart | kFree : 0) |
                            (owners_.of_class_too.contains(field) ? kWhole : 0);
     may_break_ |= read_.contains(field) && (is_of_other(holder, in) || (holder & shared) != 0);

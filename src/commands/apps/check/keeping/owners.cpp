@@ -73,6 +73,20 @@ std::vector<ComparedField> compared_fields(const syntax::Program& program, synta
   return all;
 }
 
+/// Returns the reads that the invariant compares by identity with a field of its receiver, or with that itself.
+std::set<const syntax::ReadField*> compared_with_receiver(const syntax::Program& program,
+                                                          syntax::MethodId invariant) {
+  std::set<const syntax::ReadField*> all;
+  for (const syntax::ExprId test : syntax::reached_code(program, program[invariant].body))
+    for (const auto& [read, with] : compared_fields(program, test)) {
+      const auto* token = std::get_if<syntax::ReadField>(&program[with].node);
+      const auto* holder = std::get_if<syntax::Variable>(
+          &program[token != nullptr && !token->of_class ? token->object : with].node);
+      if (holder != nullptr && holder->name == "this") all.insert(read);
+    }
+  return all;
+}
+
 /// Returns the branch that is taken if the owner is another object; nothing if the test is not about the owner.
 std::optional<syntax::ExprId> branch_for_stranger(const syntax::Program& program,
                                                   const syntax::If& choice,
@@ -117,7 +131,8 @@ Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syn
   };
   const std::set<syntax::ClassId> tokens = compared_classes(program, invariant, of);
   Owners all;
-  std::set<std::pair<std::string, syntax::ClassId>> typed;  // with each class of a node
+  const std::set<const syntax::ReadField*> compared = compared_with_receiver(program, invariant);
+  std::set<std::pair<std::string, syntax::ClassId>> evident;  // with each class of a node
   std::set<std::string> of_class_too;
   for (const auto& [e, reached] : reads_of_nodes(program, invariant, links)) {
     const auto* read = &std::get<syntax::ReadField>(program[e].node);
@@ -134,15 +149,14 @@ Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syn
     const bool is_untyped = type.of == program.object || program[type.of].name == "Comparable";
     const bool is_typed =
         !is_untyped && (is_below(type, of) || syntax::is_subclass(program, of, type.of));
-    if (is_typed || (is_untyped ? !tokens.empty() : tokens.contains(type.of)))
-      all.fields.insert(read->field);
-    if (is_typed) typed.emplace(read->field, holder.of);
+    if (!is_typed && (is_untyped ? tokens.empty() : !tokens.contains(type.of))) continue;
+    all.fields.insert(read->field);
+    if (is_typed) all.certain.insert(read->field);
+    if (is_typed || compared.contains(read)) evident.emplace(read->field, holder.of);
   }
-  for (const auto& [field, node] : typed) {
-    all.certain.insert(field);
-    for (const auto& [other, holder] : typed)
+  for (const auto& [field, node] : evident)
+    for (const auto& [other, holder] : evident)
       all.are_shared |= field != other && syntax::is_subclass(program, node, holder);
-  }
   // Of several untyped fields, a null in one says nothing of the owner.
   if (all.fields.size() == 1) all.certain = all.fields;
   if (std::ranges::any_of(all.fields,
