@@ -48,7 +48,8 @@ class OtherObjects {
                    (kInnerOfNew | (asserts_result_ ? 0 : kNew | kLinked));
     const Origins unasserted =
         kNew | kInnerOfNew | (writes_link_ ? kLinked : 0) | (has_failure ? kUnfinished : 0);
-    return may_break_ || (handed_out_ & unasserted) != 0;
+    // A method that ignores the asserted objects treats them as it would any other, so their assertions stand for all.
+    return may_break_ || (writes_given_ && uses_own_) || (handed_out_ & unasserted) != 0;
   }
 
  private:
@@ -142,6 +143,8 @@ class OtherObjects {
 
   /// Returns what the variable holds at the current expression.
   Origins held(syntax::MethodId in, syntax::LocalSlot slot) {
+    uses_own_ |=
+        (local(in, slot) & kOwn) != 0 && program_[in].role != syntax::Method::Role::wrapper;
     const auto& tested = methods_.at(in).tested;
     const auto has = [&](Owner owner) {
       const auto at = tested.find({slot, owner});
@@ -292,8 +295,9 @@ class OtherObjects {
   /// has not reached, each with two owners, and an asserted object that is itself a node.
   Origins stored(const std::string& field, Origins holder, Origins what, Origins covered,
                  syntax::MethodId in) {
-    const bool is_of_node = field != kElements && source_.is_users(current_);
-    const Origins shared = (is_of_node ? kGiven : 0) | (owners_.fields.empty() ? 0 : kUnknown) |
+    writes_given_ |= (holder & kGiven) != 0 && read_.contains(field) && field != kElements &&
+                     source_.is_users(current_);
+    const Origins shared = (owners_.fields.empty() ? 0 : kUnknown) |
                            (owners_.are_shared ? kPart | kFree : 0) |
                            (owners_.of_class_too.contains(field) ? kWhole : 0);
     may_break_ |= read_.contains(field) && (is_of_other(holder, in) || (holder & shared) != 0);
@@ -319,6 +323,7 @@ class OtherObjects {
   syntax::ExprId current_{};
   Origins handed_out_ = 0;
   bool has_grown_ = false, may_break_ = false, writes_link_ = false, asserts_result_ = false;
+  bool writes_given_ = false, uses_own_ = false;
 };
 
 }  // namespace

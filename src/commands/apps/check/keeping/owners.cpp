@@ -2,7 +2,9 @@
 #include "owners.hpp"
 
 #include <algorithm>
+#include <map>
 #include <optional>
+#include <ranges>
 #include <utility>
 #include <vector>
 
@@ -73,18 +75,33 @@ std::vector<ComparedField> compared_fields(const syntax::Program& program, synta
   return all;
 }
 
-/// Returns the reads that the invariant compares by identity with a field of its receiver, or with that itself.
-std::set<const syntax::ReadField*> compared_with_receiver(const syntax::Program& program,
-                                                          syntax::MethodId invariant) {
-  std::set<const syntax::ReadField*> all;
+/// Returns the reads that the invariant compares by identity with `this` or with a field of it, each with that name.
+std::map<const syntax::ReadField*, std::string> tokens_of_reads(const syntax::Program& program,
+                                                                syntax::MethodId invariant) {
+  std::map<const syntax::ReadField*, std::string> all;
   for (const syntax::ExprId test : syntax::reached_code(program, program[invariant].body))
     for (const auto& [read, with] : compared_fields(program, test)) {
       const auto* token = std::get_if<syntax::ReadField>(&program[with].node);
-      const auto* holder = std::get_if<syntax::Variable>(
-          &program[token != nullptr && !token->of_class ? token->object : with].node);
-      if (holder != nullptr && holder->name == "this") all.insert(read);
+      const bool is_field = token != nullptr && !token->of_class;
+      const auto* holder =
+          std::get_if<syntax::Variable>(&program[is_field ? token->object : with].node);
+      if (holder != nullptr && holder->name == "this")
+        all.emplace(read, is_field ? token->field : "this");
     }
   return all;
+}
+
+/// A field of a node that names its owner, as `this` or by a token.
+struct Claim {
+  std::string field, token;
+  syntax::ClassId node;
+};
+
+bool has_two_owners(const syntax::Program& program, const std::vector<Claim>& claims) {
+  return std::ranges::any_of(std::views::cartesian_product(claims, claims), [&](const auto& both) {
+    const auto& [a, b] = both;
+    return a.field != b.field && a.token == b.token && syntax::is_subclass(program, a.node, b.node);
+  });
 }
 
 /// Returns the branch that is taken if the owner is another object; nothing if the test is not about the owner.
@@ -131,8 +148,8 @@ Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syn
   };
   const std::set<syntax::ClassId> tokens = compared_classes(program, invariant, of);
   Owners all;
-  const std::set<const syntax::ReadField*> compared = compared_with_receiver(program, invariant);
-  std::set<std::pair<std::string, syntax::ClassId>> evident;  // with each class of a node
+  const auto compared = tokens_of_reads(program, invariant);
+  std::vector<Claim> claims;
   std::set<std::string> of_class_too;
   for (const auto& [e, reached] : reads_of_nodes(program, invariant, links)) {
     const auto* read = &std::get<syntax::ReadField>(program[e].node);
@@ -152,11 +169,10 @@ Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syn
     if (!is_typed && (is_untyped ? tokens.empty() : !tokens.contains(type.of))) continue;
     all.fields.insert(read->field);
     if (is_typed) all.certain.insert(read->field);
-    if (is_typed || compared.contains(read)) evident.emplace(read->field, holder.of);
+    if (is_typed || compared.contains(read))
+      claims.push_back({read->field, is_typed ? "this" : compared.at(read), holder.of});
   }
-  for (const auto& [field, node] : evident)
-    for (const auto& [other, holder] : evident)
-      all.are_shared |= field != other && syntax::is_subclass(program, node, holder);
+  all.are_shared = has_two_owners(program, claims);
   // Of several untyped fields, a null in one says nothing of the owner.
   if (all.fields.size() == 1) all.certain = all.fields;
   if (std::ranges::any_of(all.fields,

@@ -19,7 +19,7 @@ struct Owners {
   std::set<std::string> certain{};  // of these; the others may be keys
   /// If the class has an owner field, its objects are nodes too. These are the fields that the invariant reads in them.
   std::set<std::string> of_class_too{};
-  bool are_shared = false;  // some node has two that are surely no keys
+  bool are_shared = false;  // some node has two that name an owner in the same way
 };
 
 /// The invariant descends along `links` into further objects of the class. Those are part of the receiver, and have no owner.
