@@ -64,7 +64,8 @@ INSTANTIATE_TEST_SUITE_P(
         "marks_idioms", "marks_rings", "marks_shared", "marks_tests", "marks_tokens", "marks_trees",
         "members_guards", "members_heirs", "members_lists", "members_trees", "members_vacant",
         "composites_arguments", "composites_bases", "composites_nested", "composites_siblings",
-        "receivers_arguments", "receivers_children", "receivers_helpers", "receivers_structures"),
+        "receivers_arguments", "receivers_children", "receivers_helpers", "receivers_structures",
+        "given_access", "given_arguments", "given_ordinary", "given_owners", "given_statics"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

@@ -61,8 +61,7 @@ report::Grounds grounds_of(const programs::Targets& targets, const programs::Pro
     if (methods[n].gate() == report::Verdict::violation) continue;
     if (methods[n].options.keeps_invariants)
       grounds.trusted.insert(
-          {"separate-objects",
-           "the invariant of no further object reads an asserted one or what that leads to"});
+          {"separate-objects", "no invariant of a further object reads what a method writes"});
     for (const programs::TrustedByContract& fact : targets.methods[n].contracts.trusted)
       if (!is_proved(fact.proved_by, methods)) grounds.trusted.insert({fact.name, fact.sentence});
     for (const auto& [what, subjects] : java.grounds.trusted)

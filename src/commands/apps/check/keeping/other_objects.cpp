@@ -26,9 +26,10 @@ class OtherObjects {
         invariants_(syntax::invariant_methods(program_)),
         of_(kept.of),
         read_(kept.read),
+        descent_(syntax::descent_of(program_, {kept.invariant}, {})),
+        sentinels_(sentinels_of(program_, kept.invariant)),
         values_(program_.exprs.size()) {
-    const syntax::Descent descent = syntax::descent_of(program_, {kept.invariant}, {});
-    for (const auto& [holder, slot] : descent.links)
+    for (const auto& [holder, slot] : descent_.links)
       if (const syntax::Field& f = syntax::field(program_, holder, slot);
           syntax::is_subclass(program_, holder, of_) || syntax::is_subclass(program_, of_, holder))
         if (may_be_one(f.type.resolved)) links_.insert(f.name);
@@ -48,8 +49,7 @@ class OtherObjects {
                    (kInnerOfNew | (asserts_result_ ? 0 : kNew | kLinked));
     const Origins unasserted =
         kNew | kInnerOfNew | (writes_link_ ? kLinked : 0) | (has_failure ? kUnfinished : 0);
-    // A method that ignores the asserted objects treats them as it would any other, so their assertions stand for all.
-    return may_break_ || (writes_given_ && uses_own_) || (handed_out_ & unasserted) != 0;
+    return may_break_ || (writes_given_ && !treats_all_alike_) || (handed_out_ & unasserted) != 0;
   }
 
  private:
@@ -66,7 +66,10 @@ class OtherObjects {
   static constexpr Origins kOwn = 256;     // an asserted input, or a part of one
   static constexpr Origins kPart = 512;    // such a part
   static constexpr Origins kWhole = 1024;  // such an input, which may be a node of another
-  static constexpr Origins kGiven = 2048;  // an argument that is not asserted, or what it leads to
+  static constexpr Origins kGiven =
+      2048;  // an unasserted argument, a user's static, or what they lead to
+  static constexpr Origins kInGiven =
+      4096;  // such a one holds it in a field that the invariant reads
   static constexpr const char* kElements = "[]";
 
   struct Reached {
@@ -90,6 +93,7 @@ class OtherObjects {
       locals[slot] = asserted.contains(slot == 0 ? "this" : entry.parameters[slot - 1].name)
                          ? kOwn | kWhole
                          : kUnknown | kOther | (slot > 0 ? kGiven : 0);
+    treats_all_alike_ = std::ranges::any_of(locals, [](Origins o) { return (o & kOwn) != 0; });
   }
 
   Reached& reach(syntax::MethodId m) {
@@ -143,8 +147,8 @@ class OtherObjects {
 
   /// Returns what the variable holds at the current expression.
   Origins held(syntax::MethodId in, syntax::LocalSlot slot) {
-    uses_own_ |=
-        (local(in, slot) & kOwn) != 0 && program_[in].role != syntax::Method::Role::wrapper;
+    treats_all_alike_ &=
+        (local(in, slot) & kOwn) == 0 || program_[in].role == syntax::Method::Role::wrapper;
     const auto& tested = methods_.at(in).tested;
     const auto has = [&](Owner owner) {
       const auto at = tested.find({slot, owner});
@@ -152,7 +156,7 @@ class OtherObjects {
     };
     if (!has(Owner::this_or_null) || (local(in, syntax::LocalSlot(0U)) & kOther) != 0)
       return local(in, slot);
-    return (local(in, slot) & ~(kUnknown | kWhole | kGiven)) |
+    return (local(in, slot) & ~(kUnknown | kWhole | kGiven | kInGiven)) |
            (has(Owner::is_this) ? kOwn | kPart : kFree);
   }
 
@@ -191,10 +195,11 @@ class OtherObjects {
     const syntax::Type holder = program_[e.object].type;
     if (e.of_class || holder.kind != syntax::Type::Kind::object) {
       // All objects share a static table. A sentinel has an implied invariant instead, and the JDK keeps its own caches.
-      const bool is_shared = statics_.contains(e.slot) && source_.is_users(current_) &&
-                             whole.type.kind == syntax::Type::Kind::object &&
-                             !syntax::is_linked_class(program_, whole.type.of);
-      return kUnknown | kOther | (is_shared ? kPartOfOther : 0);
+      if (!e.of_class || !source_.is_users(current_) || sentinels_.contains(e.slot))
+        return kUnknown | kOther;
+      const bool is_shared =
+          statics_.contains(e.slot) && whole.type.kind == syntax::Type::Kind::object;
+      return kUnknown | kOther | kGiven | (is_shared ? kPartOfOther : 0);
     }
     if (is_outer(holder.of, e.slot)) {
       // A node that knows its owner may have moved from the object that built it.
@@ -229,7 +234,9 @@ class OtherObjects {
     const bool is_link = links_.contains(e.field);
     writes_link_ |= is_link;
     const Origins what = value(e.value) & ~(read_.contains(e.field) ? kInnerOfNew : 0);
-    return stored(e.field, held(in, e.object), what, is_link ? kNew | kLinked : 0, in);
+    const Origins holder = held(in, e.object);
+    return stored(e.field, may_be_read(e, program_[in]) ? holder : 0, what,
+                  is_link ? kNew | kLinked : 0, in);
   }
 
   Origins step(const syntax::WriteElement& e, const syntax::Expr&, syntax::MethodId in) {
@@ -283,20 +290,38 @@ class OtherObjects {
     return (holder & (program_[in].is_library ? kPartOfOther : kPartOfOther | kOther)) != 0;
   }
 
+  /// A caller's array or collection is no node, although the invariant reads others of its kind.
+  [[nodiscard]] bool is_field_of_node(const std::string& field) const {
+    return field != kElements && read_.contains(field) && source_.is_users(current_);
+  }
+
+  /// Returns false if the write goes to a parameter of a class in which the invariant does not read that field.
+  [[nodiscard]] bool may_be_read(const syntax::WriteField& e, const syntax::Method& in) const {
+    const std::size_t slot = e.object.index();
+    return slot == 0 || slot > in.parameters.size() ||
+           std::ranges::any_of(descent_.reads, [&](const syntax::FieldOf& f) {
+             return f.second == e.slot &&
+                    syntax::is_subclass(program_, in.parameters[slot - 1].type.resolved.of,
+                                        f.first);
+           });
+  }
+
   Origins loaded(const std::string& field, Origins holder, bool is_link, syntax::MethodId in) {
     // A new object holds only what the method has stored.
     if ((holder & (kOwn | kUnknown | kFree | kOther)) == 0) return fields_[field];
     const bool is_own = read_.contains(field) && (holder & (kUnknown | kFree | kOther)) == 0;
-    return fields_[field] | (holder & kGiven) | (is_own ? kOwn | kPart : kUnknown) |
-           (is_own && is_link ? kLinked : kOther) | (is_of_other(holder, in) ? kPartOfOther : 0);
+    const bool is_in_node = (holder & kGiven) != 0 && is_field_of_node(field);
+    return fields_[field] | (holder & (kGiven | kInGiven)) | (is_in_node ? kInGiven : 0) |
+           (is_own ? kOwn | kPart : kUnknown) | (is_own && is_link ? kLinked : kOther) |
+           (is_of_other(holder, in) ? kPartOfOther : 0);
   }
 
   /// A node among the arguments may be part of another object. Where nodes know their owner, so may each that the invariant
   /// has not reached, each with two owners, and an asserted object that is itself a node.
   Origins stored(const std::string& field, Origins holder, Origins what, Origins covered,
                  syntax::MethodId in) {
-    writes_given_ |= (holder & kGiven) != 0 && read_.contains(field) && field != kElements &&
-                     source_.is_users(current_);
+    writes_given_ |= ((holder & kGiven) != 0 && is_field_of_node(field)) ||
+                     ((holder & kInGiven) != 0 && read_.contains(field));
     const Origins shared = (owners_.fields.empty() ? 0 : kUnknown) |
                            (owners_.are_shared ? kPart | kFree : 0) |
                            (owners_.of_class_too.contains(field) ? kWhole : 0);
@@ -313,6 +338,8 @@ class OtherObjects {
   const std::vector<syntax::MethodId> invariants_;
   syntax::ClassId of_;
   const std::set<std::string>& read_;
+  const syntax::Descent descent_;
+  const std::set<syntax::FieldSlot> sentinels_;
   Owners owners_;
   std::set<syntax::FieldSlot> statics_;  // that the invariant reads
   std::set<std::string> links_;  // along which the invariant reaches further objects of the class
@@ -323,7 +350,9 @@ class OtherObjects {
   syntax::ExprId current_{};
   Origins handed_out_ = 0;
   bool has_grown_ = false, may_break_ = false, writes_link_ = false, asserts_result_ = false;
-  bool writes_given_ = false, uses_own_ = false;
+  bool writes_given_ = false;
+  /// The method ignores the asserted inputs, so their assertions stand for each object that holds a given node.
+  bool treats_all_alike_ = false;
 };
 
 }  // namespace

@@ -181,6 +181,25 @@ Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syn
   return all;
 }
 
+std::set<syntax::FieldSlot> sentinels_of(const syntax::Program& program,
+                                         syntax::MethodId invariant) {
+  const auto is_node = [&](syntax::ExprId e) {
+    const syntax::Type type = program[e].type;
+    return type.kind == syntax::Type::Kind::object && syntax::is_linked_class(program, type.of);
+  };
+  std::set<syntax::FieldSlot> all;
+  for (const syntax::ExprId test : syntax::reached_code(program, program[invariant].body)) {
+    const std::vector<syntax::ExprId> sides = sides_of(program, test);
+    if (sides.empty() || !std::ranges::all_of(sides, is_node)) continue;
+    // Lowering passes a static object through a call.
+    for (const syntax::ExprId e : syntax::subexpressions(program, test))
+      if (const auto* read = std::get_if<syntax::ReadField>(&program[e].node);
+          read != nullptr && read->of_class && is_node(e))
+        all.insert(read->slot);
+  }
+  return all;
+}
+
 std::set<syntax::ExprId> behind_test_of_owner(const syntax::Program& program, syntax::MethodId in,
                                               syntax::LocalSlot parameter, const Owners& owners,
                                               Owner owner) {

@@ -26,6 +26,10 @@ struct Owners {
 Owners owners_of(const syntax::Program& program, syntax::MethodId invariant, syntax::ClassId of,
                  const std::set<std::string>& links);
 
+/// Returns the static nodes that the invariant compares with other nodes, and so takes for the end of a structure.
+std::set<syntax::FieldSlot> sentinels_of(const syntax::Program& program,
+                                         syntax::MethodId invariant);
+
 enum class Owner : std::uint8_t { is_this, this_or_null };
 
 /// Returns the expressions of the method that run only after a test has shown the parameter to have that owner.
