@@ -65,7 +65,8 @@ INSTANTIATE_TEST_SUITE_P(
         "members_guards", "members_heirs", "members_lists", "members_trees", "members_vacant",
         "composites_arguments", "composites_bases", "composites_nested", "composites_siblings",
         "receivers_arguments", "receivers_children", "receivers_helpers", "receivers_structures",
-        "given_access", "given_arguments", "given_ordinary", "given_owners", "given_statics"),
+        "given_access", "given_arguments", "given_ordinary", "given_owners", "given_statics",
+        "frames_contents", "frames_factories", "frames_globals", "frames_names"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace
