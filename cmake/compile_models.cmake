@@ -28,10 +28,11 @@ foreach(class_file IN LISTS class_files)
 endforeach()
 
 # The abstract models are ordinary classes, which get the JDK's names when they are loaded.
+# They need the interfaces of Java 17: since Java 21, a class that is both a List and a Deque must declare reversed().
 file(GLOB_RECURSE sources ${folder}/abstract/*.java)
 file(REMOVE_RECURSE ${classes}.abstract)
-execute_process(COMMAND ${JAVAC} -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -source 17 -target 17 -encoding UTF-8
-                        -g:source,vars -proc:none -Xlint:-options -d ${classes}.abstract ${sources}
+execute_process(COMMAND ${JAVAC} -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --release 17 -encoding UTF-8
+                        -g:source,vars -proc:none -d ${classes}.abstract ${sources}
                 COMMAND_ERROR_IS_FATAL ANY)
 file(GLOB_RECURSE class_files RELATIVE ${classes}.abstract ${classes}.abstract/*.class)
 foreach(class_file IN LISTS class_files)
@@ -42,8 +43,8 @@ endforeach()
 
 # A generated test nests the source of a lawful class, from its Javadoc on.
 file(GLOB sources ${folder}/elements/heapsum/*.java)
-execute_process(COMMAND ${JAVAC} -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -source 17 -target 17 -encoding UTF-8
-                        -g:source,vars -proc:none -Xlint:-options -d ${classes}.elements ${sources}
+execute_process(COMMAND ${JAVAC} -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --release 17 -encoding UTF-8
+                        -g:source,vars -proc:none -d ${classes}.elements ${sources}
                 COMMAND_ERROR_IS_FATAL ANY)
 foreach(path IN LISTS sources)
   get_filename_component(name ${path} NAME_WE)
