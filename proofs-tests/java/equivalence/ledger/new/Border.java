@@ -4,7 +4,6 @@ import java.util.*;
 public class Border {
   public enum Size { SMALL, LARGE }
   // Border$Key (call sequences): inconclusive
-  // Border$Key.hashCode: inconclusive
   // Border$Key.toString: inconclusive
   private record Key(int number, int tenant) {}
   private final Object lock = new Object();
