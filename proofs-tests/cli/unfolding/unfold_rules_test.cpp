@@ -296,7 +296,11 @@ TEST(UnfoldSeparate, AnObjectThatIsNotTheRootMayLieBelowIt) {
     (bool valid (this @ striped (this $ root) false))
     (int test [Node p]
       (if (and (p != null) (p != (this $ root)) (not (p $ red)) ((p $ up) = null)) (p $ size := 1) else 0)))";
-  EXPECT_EQ(keeps_of(methods, {"--k", "2"}).exit_code, 0);
+  // Two levels have no grandchild. The parameter may still be the root of another tree.
+  const ToolRun shallow = keeps_of(methods, {"--k", "2"});
+  EXPECT_EQ(shallow.exit_code, 5);
+  EXPECT_TRUE(shallow.out.contains("may build or change another")) << shallow.out;
+  EXPECT_FALSE(shallow.out.contains("undecided")) << shallow.out;
   EXPECT_EQ(keeps_of(methods, {"--k", "3"}).exit_code, 10);
 }
 
