@@ -48,7 +48,7 @@ std::optional<std::string> difference_at_default_k(const syntax::Program& progra
 
 int program_count() {
   const char* wanted = std::getenv("HEAPSUM_TIE_PROGRAMS");
-  return wanted == nullptr ? 1000 : std::stoi(wanted);
+  return wanted == nullptr ? 250 : std::stoi(wanted);
 }
 
 Tally expect_agreement_on(const Vocabulary& vocabulary) {

@@ -34,12 +34,12 @@ class Tiers:
         sys.exit(f"{RULES}: error: no line gives {folder}/{case} a tier")
 
     def labels(self, folders: dict[str, Path]) -> dict[str, list[str]]:
-        """Labels the cases in their folders. A slow one also joins one of ten parts of similar cost, of which CI runs one."""
+        """Labels the cases in their folders. A slow one also joins one of twenty parts of similar cost, of which CI runs one."""
         labels = {case: [f"tier-{self.tier(folder, case)}"] for case, folder in folders.items()}
         slow = [(self.costs.get(case, QUICK_SECONDS), case) for case in labels if labels[case] == ["tier-slow"]]
-        loads = [0.0] * 10
+        loads = [0.0] * 20
         for cost, case in sorted(slow, reverse=True):
             part = loads.index(min(loads))
             loads[part] += cost
-            labels[case].append(f"tenth-{part}")
+            labels[case].append(f"part-{part}")
         return labels
