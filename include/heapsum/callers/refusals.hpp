@@ -44,6 +44,20 @@ struct Answers {
 /// Returns the answer that a caller has to see before its call, if the query separates the two kinds of states and both exist.
 std::optional<bool> guarding_answer(Answers where_it_throws, Answers where_it_returns);
 
+/// What `--keeps` finds out about an explicit throw that no documentation names. Its input satisfies the invariant.
+struct ThrowInValidState {
+  bool tests_argument = false;
+  bool occurs_on_new_object = false;
+  bool has_query =
+      false;  // the class has an `isEmpty` or a `size`, and the invariant reads what it reads
+  /// Where the query says so. Without a query, the fields that the throw tests are as in a new object.
+  bool occurs_only_when_empty = false;
+  bool tests_only_flags = false;  // and enums
+};
+enum class Refused : std::uint8_t { argument, empty_structure, initial_state };
+/// Returns nothing if the throw is no refusal.
+std::optional<Refused> refusal_of(const ThrowInValidState& t);
+
 /// Returns the word that JSON has for it.
 std::string_view word(Refusal refusal);
 

@@ -78,6 +78,10 @@ struct Breakage {
 struct KeptFacts {
   std::optional<Breakage> breakage{};  // the defect is the broken invariant
   std::string refusal{};  // why the throw is the method's way to refuse a call; empty: it is not
+  /// The throw refuses an empty structure within the bounds. Only the proof on trees can show that it refuses no larger one.
+  bool is_emptiness_open = false;
+  std::string
+      other_input{};  // the throw is no refusal, since it occurs on this structure too, which is not empty
   bool needs_inner_fields = false;  // the failing run reads a field of an inner object
   std::string implied{};  // the generated method, if the broken invariant is an implied one
 };
@@ -154,6 +158,7 @@ struct Induction {
   std::vector<Recursion> recursions{};
   /// The proof has a summary of each recursion and loop on folded trees. It shows that the method ends, too.
   bool is_on_trees = false;
+  bool is_depth_open = false;   // on trees: a recursion may grow with each node, and fill the stack
   std::string open_on_trees{};  // why there is no such proof; empty if none was tried
   std::set<TrustedFact> trusted{};
   std::vector<std::string> passes{}, other_passes{};  // on trees, if the proof leaves some out
@@ -197,6 +202,8 @@ struct MethodCheck {
   bool has_other_passes = false;  // of an unfolded invariant, with bounds of their own
   /// Of the implied invariant that keys are not null: the method rests on it, or may break it without being asked.
   bool assumes_keys = false, stores_unasserted_keys = false;
+  /// Of the rule of ownership: a failure on objects that share a part was dropped, or the method may make objects share one.
+  bool assumes_separation = false, breaks_separation = false;
 
   [[nodiscard]] Verdict gate() const { return apart_from_excused.value_or(verdict); }
   /// Only a verdict that claims safety lists its unreached lines.

@@ -17,8 +17,7 @@ inline syntax::FieldUse declared_field_use(const syntax::Program& program,
     if (read == nullptr || !program.is_from_class_files()) return false;
     const syntax::Expr& holder = program[read->object];
     if (read->of_class) return holds_bookkeeping(std::get<syntax::Variable>(holder.node).name);
-    return holder.type.kind == syntax::Type::Kind::object &&
-           syntax::field(program, holder.type.of, read->slot).is_ghost;
+    return syntax::field(program, syntax::field_of(program, *read)).is_ghost;
   });
   return syntax::field_use(program, code);
 }

@@ -135,6 +135,15 @@ struct JavaNames {
   std::set<syntax::ExprId> casts_to_further_bounds{};
   /// With --keeps: the entry may store a key, and has no implied invariant that says that keys are not null.
   bool stores_unasserted_keys = false;
+  /// What only --keeps needs to know. Fields have the keys of `fields`.
+  struct ForKeeps {
+    /// Fields that the checked file writes in an existing object, and those that have a mutator in another file.
+    std::set<std::pair<std::string, std::string>> written{}, mutated_elsewhere{};
+    std::set<std::pair<std::string, std::string>> frozen{};  // they hold only immutable collections
+    /// If the entry can throw: the constructor of a new object, and the class's isEmpty or size.
+    std::optional<syntax::MethodId> constructor{}, emptiness{};
+  };
+  ForKeeps for_keeps{};
   std::optional<AbstractModels> abstract_models{};  // with Demand::has_abstract_models
 };
 

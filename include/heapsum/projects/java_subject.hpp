@@ -80,6 +80,8 @@ class JavaSubject {
   /// With --keeps, it is an invariant or a helper of one, and so no entry.
   [[nodiscard]] bool is_of_invariant(const classfile::ClassFile& c,
                                      const classfile::Method& m) const;
+  /// Returns those helpers of the classes of its file, as "p.C.m".
+  std::set<std::string> helpers_of_invariants();
   /// A private method, or one of a private or anonymous class, that callers reach through a returned object.
   struct Hidden {
     std::string owner, entry;

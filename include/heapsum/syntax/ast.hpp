@@ -48,8 +48,8 @@ struct Boolean    { bool value; };
 struct Integer    { std::int64_t value; bool is_long = false; };
 struct Text       { std::string literal; std::uint32_t constant = 0; };                             // "text"; literal: with its quotes, as the printer writes it
 struct New        { std::string class_name; ClassId of{}; Span class_at{}; };
-struct ReadField  { ExprId object; std::string field; FieldSlot slot{}; Span field_at{}; bool of_class = false; };  // (e $ f), (C $ f)
-struct WriteField { std::string variable; Span variable_at; std::string field; ExprId value; LocalSlot object{}; FieldSlot slot{}; Span field_at{}; bool of_class = false; };  // (x $ f := e), (C $ f := e)
+struct ReadField  { ExprId object; std::string field; FieldSlot slot{}; Span field_at{}; bool of_class = false; ClassId declared_in{}; };  // (e $ f), (C $ f)
+struct WriteField { std::string variable; Span variable_at; std::string field; ExprId value; LocalSlot object{}; FieldSlot slot{}; Span field_at{}; bool of_class = false; ClassId declared_in{}; };  // (x $ f := e), (C $ f := e)
 struct Assign     { std::string variable; ExprId value; LocalSlot slot{}; };                        // (x := e)
 struct Equal      { ExprId left, right; bool on_references = false; };                              // (e = e)
 struct If         { ExprId condition, then_branch, else_branch; };

@@ -9,12 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include <heapsum/syntax/ast.hpp>
+#include <heapsum/syntax/roles.hpp>
 
 namespace heapsum::syntax {
-
-/// A field, by its declaring class. A static field is one of `Program::statics`.
-using FieldOf = std::pair<ClassId, FieldSlot>;
 
 struct Descent {
   std::set<FieldOf> links{};  // a variable gets such a field of its own earlier value
@@ -23,13 +20,11 @@ struct Descent {
   /// A field that holds a sentinel: such a variable is compared with it, and only constructors and initializers write it.
   std::optional<FieldOf> end{};
   std::set<FieldOf> reads{};    // all that the invariants read
-  std::set<FieldOf> ordered{};  // their values are passed to `compareTo` or `compare`
+  std::set<FieldOf> ordered{};  // their values are operands of one of `Roles::orderings`
 };
 
-/// The `foreign` methods are those of the JDK and generated ones. Their code is not read.
+/// The code of `Roles::foreign` is not read.
 Descent descent_of(const Program& program, const std::set<MethodId>& invariants,
-                   const std::set<MethodId>& foreign);
-
-FieldOf field_of(const Program& program, const ReadField& read);
+                   const Roles& roles);
 
 }  // namespace heapsum::syntax

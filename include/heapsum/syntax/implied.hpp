@@ -41,13 +41,12 @@ class Implier {
   /// Takes the name of a type and an expression. Returns the expression for the object that this one stands for.
   using Resolver = std::function<std::string(const std::string&, const std::string&)>;
   using Names = std::vector<std::string>;
-  /// Returns the methods of a checked program that `descent_of` shall not read.
-  using Foreign =
-      std::function<std::set<MethodId>(const Program&, const std::set<MethodId>& invariants)>;
+  /// Returns the roles of a checked program with these invariants.
+  using RolesOf = std::function<Roles(const Program&, const std::set<MethodId>& invariants)>;
 
   /// Returns nothing if the program has errors. It must outlive the result.
   static std::optional<Implier> of(Program& program, const Names& invariants,
-                                   Resolver resolver = {}, const Foreign& foreign = {});
+                                   Resolver resolver = {}, const RolesOf& roles = {});
 
   [[nodiscard]] const Program& checked() const { return checked_; }
   [[nodiscard]] const Descent& descent() const { return descent_; }
@@ -70,7 +69,7 @@ class Implier {
 
   Implier(Program& program, Program checked, Resolver resolver);
 
-  void read_invariants(const Names& invariants, const Foreign& foreign);
+  void read_invariants(const Names& invariants, const RolesOf& roles);
 
   [[nodiscard]] std::optional<ClassId> class_of_nodes() const;
   [[nodiscard]] std::string read(const FieldOf& f, const std::string& variable, ClassId of) const;

@@ -52,6 +52,7 @@ struct Keeps {
       outer_fields{};              // by inner class: the field of its outer object
   bool may_excuse_errors = false;  // so they are asserted after a run-time error too
   std::set<std::string> unkept{};  // implied invariants (implied.hpp) that some method breaks
+  bool is_selection = false;       // some methods of the class are not checked
 };
 
 /// "C.m" instead of the program's own entry point. Where they are empty, the program's own. `assumed`: as for

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The parts of a lowered program that an invariant may use although they allocate or write. A Javalite program has none.
+// What the parts of a program are in its source language. Lowering knows what it has generated and says so here, so that no
+// analysis has to guess that from a name. A Javalite program has only the roles that `roles_of_javalite` gives it.
 #pragma once
 
 #include <map>
@@ -7,7 +8,7 @@
 #include <set>
 #include <variant>
 
-#include <heapsum/syntax/descent.hpp>
+#include <heapsum/syntax/reach.hpp>
 
 namespace heapsum::syntax {
 
@@ -30,6 +31,16 @@ struct Initial {
 struct Roles {
   /// The methods of the JDK, and generated ones.
   std::set<MethodId> foreign{};
+  /// Static methods whose result stands for their first argument. They have no effect that the source could show.
+  std::set<MethodId> passing{};
+  /// Static methods that test their two arguments for identity.
+  std::set<MethodId> identity_tests{};
+  /// Methods of the JDK that compare their operands by an order.
+  std::set<MethodId> orderings{};
+  /// The types to which type variables are erased.
+  std::set<ClassId> element_types{};
+  bool is_entry_equality = false;  // its contract wants false for null
+  std::set<MethodId> initializers{};
   /// Each expression that initializes a class on its first use, with the initializer.
   std::map<ExprId, MethodId> starts{};
   /// Those that cannot fail.
@@ -65,6 +76,24 @@ struct Roles {
   /// The mask of the only comparator of the input. All its bits may be taken as set, since the ranks are arbitrary.
   std::optional<FieldOf> full_mask{};
 
+  // For the rule of ownership of --keeps.
+  /// Who can write a field of an object that exists already.
+  enum class Writers : std::uint8_t { nobody, checked_code, callers };
+  /// Has no entry for a field that the source lacks and that has no state, such as a ghost field.
+  std::map<FieldOf, Writers> writers{};
+  std::set<FieldOf> frozen{};  // they hold only immutable collections
+  std::set<ClassId> values{};  // their objects count as unchanging, with all inside them
+  std::set<ClassId>
+      library{};  // of the JDK; their objects own what they refer to, but for elements
+  std::set<ClassId>
+      read_only{};  // such classes that give no way to write the collection behind them
+  std::set<ClassId> unchecked{};  // the user's classes whose methods do not assert the invariants
+  std::set<ClassId> unknown{};    // their methods stand for code of the caller
+
+  // For the throws that --keeps excuses.
+  std::optional<MethodId> constructor{};  // of a new object; unset: it has the default values
+  std::optional<MethodId> emptiness{};    // returns whether the structure is empty, or its size
+
   // What a run of the initializers has shown.
   std::map<FieldSlot, Initial> constants{};  // static fields that nothing writes later
   std::map<ClassId, std::int64_t> enums{};   // with the number of their constants
@@ -80,5 +109,14 @@ struct Roles {
   /// Those of them that run only on the way to a bad result, as a logger does.
   std::set<MethodId> doomed{};
 };
+
+/// Returns the expression without the calls of `Roles::passing` around it.
+ExprId without_passing(const Program& program, const Roles& roles, ExprId e);
+
+/// Returns the call graph of the code that the source has, which lacks initializers and `Roles::passing`. The roles must outlive it.
+CallGraph written_code(const Program& program, const Roles& roles);
+
+/// The checked code is that of the class of the entry and of those of the invariants.
+Roles roles_of_javalite(const Program& program);
 
 }  // namespace heapsum::syntax

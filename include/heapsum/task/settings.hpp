@@ -43,6 +43,7 @@ struct BoundKinds {
   bool arrays = false;  // --max-array-length
   /// Only in --accept of `check`: the bounds of the search of states. They cut no path, so `any` ignores them.
   bool calls = false;
+  bool sharing = false;  // the same for the rule of ownership of --keeps
 
   [[nodiscard]] bool any() const { return heaps || rounds || arrays; }
 };

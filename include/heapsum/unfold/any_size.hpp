@@ -35,7 +35,9 @@ struct TreeProof {
 
   std::vector<Summary> summaries{};
   bool needs_bound = false;  // it assumes that no tree ever has more than 2^kBitsOfNodes nodes
-  bool has_recursion = false;
+  /// Of the method's own recursions. They are `shallow` in a balanced tree, and `deep` if they may grow with each node.
+  enum class Depth : std::uint8_t { none, shallow, deep };
+  Depth depth = Depth::none;
   /// Where the invariant may end in an error, which it does only on an invalid input.
   std::set<std::pair<semantics::OutcomeKind, syntax::ExprId>> errors_of_invariant{};
 };

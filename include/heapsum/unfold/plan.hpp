@@ -15,16 +15,12 @@
 #include <heapsum/base/result.hpp>
 #include <heapsum/guard/trace/entries.hpp>
 #include <heapsum/syntax/ast.hpp>
+#include <heapsum/syntax/loops.hpp>
 #include <heapsum/syntax/roles.hpp>
 
 namespace heapsum::unfold {
 
-/// The target of a jump: a block, or the head (0) or the end (1) of a `while`.
-struct Label {
-  syntax::ExprId owner{};
-  std::uint32_t index = 0;
-  auto operator<=>(const Label&) const = default;
-};
+using syntax::Label;
 
 struct Variable {
   syntax::LocalSlot slot{};
@@ -32,13 +28,8 @@ struct Variable {
 };
 
 /// A loop is a tail recursion of the variables that it reads. It returns the number of its exit, and then its outputs.
-struct Loop {
-  Label head{};
-  std::set<std::uint32_t> blocks{};  // empty for a `while`
-  std::vector<Label> exits{};
+struct Loop : syntax::Loop {
   std::vector<Variable> outputs{};
-  std::set<syntax::LocalSlot> assigned{};
-  std::vector<syntax::ExprId> bodies{};  // of its blocks, or the two parts of a `while`
 };
 
 struct Recursion {

@@ -65,6 +65,9 @@ class Table {
   /// Returns the options that the row shows. The table has a search.
   report::Options& options() { return held_.search.value().row.options; }
 
+  /// The method may make two objects share a part. The table has a search.
+  void note_sharing() { held_.search.value().row.breaks_separation = true; }
+
   [[nodiscard]] Open open() const;
   /// Failures of which only the line is known would leave a property open, or the table lists none.
   [[nodiscard]] bool has_open_beside(const std::vector<report::Defect>& failures) const;

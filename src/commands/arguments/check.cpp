@@ -95,6 +95,10 @@ void settle_keeping(const CLI::App& check, Check& into) {
   const CLI::Option* fail_on = check.get_option_no_throw("--fail-on");
   into.how.excuses_refusals = fail_on == nullptr || fail_on->count() == 0;
   into.what.keeps->may_excuse_errors = into.how.failing || !into.how.ignored.empty();
+  const programs::JavaOptions& java = programs::java_options(std::as_const(into.what));
+  into.how.is_selection = into.what.keeps->is_selection =
+      !into.what.entry.empty() || !java.include.empty() || !java.exclude.empty() ||
+      (!into.of_class.empty() && programs::may_be_java(into.what.program));
   const auto is_given = [&](const char* name) { return check.count(name) > 0; };
   if (!is_given("--elements") && programs::may_be_java(into.what.program))
     use_lawful_elements(check, into.what);
@@ -204,8 +208,9 @@ void add_bounds_of_check(CLI::App& check, check::Settings& into, CheckFlags& fla
   add_accept(check, into.accepted,
              "Report a method as safe within bounds, with exit code 0, if only these bounds cut "
              "its paths; k includes --scope. With --fail-on bug, calls excuses the failures of "
-             "objects that no calls build with up to 5 nodes",
-             {"k", "unwind", "arrays", "calls"});
+             "objects that no calls build with up to 5 nodes. With --keeps, sharing passes a "
+             "method of which only the rule of ownership is open",
+             {"k", "unwind", "arrays", "calls", "sharing"});
 }
 
 }  // namespace

@@ -115,13 +115,18 @@ std::optional<Raised> first_raised(const syntax::Program& program,
   if (!program.by_contract.empty()) return {};  // the concrete machine runs no contracts
   std::map<semantics::Location, Raised> by_object;
   std::optional<Raised> last;
+  std::map<semantics::Location, syntax::ExprId> last_at;
   bool was_thrown = false;
   const auto each = [&](const guard::Terms&, const semantics::Config& c) {
     const auto* thrown = std::get_if<semantics::Thrown>(&c.control);
+    // A throw that leaves a model takes the place of the call.
+    if (was_thrown && thrown != nullptr)
+      last_at.insert_or_assign(object_of(c, *thrown), thrown->at);
     if (std::exchange(was_thrown, thrown != nullptr) || thrown == nullptr) return;
     const semantics::Location object = object_of(c, *thrown);
     // After a `finally`, the same throw goes on.
-    const bool goes_on = last && last->stack.front().at == thrown->at && by_object.contains(object);
+    const bool goes_on = (last && last->stack.front().at == thrown->at) ||
+                         (last_at.contains(object) && last_at.at(object) == thrown->at);
     if (!by_object.contains(object) || !(goes_on || throws_variable(program, thrown->at)))
       by_object.insert_or_assign(object,
                                  Raised{thrown->kind, active_methods(program, c, thrown->at)});

@@ -29,7 +29,8 @@ const std::map<std::string, bool task::BoundKinds::*> kAcceptable{
     {"k", &task::BoundKinds::heaps},
     {"unwind", &task::BoundKinds::rounds},
     {"arrays", &task::BoundKinds::arrays},
-    {"calls", &task::BoundKinds::calls}};
+    {"calls", &task::BoundKinds::calls},
+    {"sharing", &task::BoundKinds::sharing}};
 
 void read_accepted(const std::vector<std::string>& words, const std::vector<std::string>& known,
                    task::BoundKinds& into) {

@@ -69,19 +69,19 @@ struct Implier::Walk {
 };
 
 std::optional<Implier> Implier::of(Program& program, const Names& invariants, Resolver resolver,
-                                   const Foreign& foreign) {
+                                   const RolesOf& roles) {
   auto checked = check_types(program);
   if (!checked) return std::nullopt;
   if (!resolver) resolver = [](const std::string&, const std::string& value) { return value; };
   Implier implier(program, std::move(checked).value(), std::move(resolver));
-  implier.read_invariants(invariants, foreign);
+  implier.read_invariants(invariants, roles);
   return implier;
 }
 
 Implier::Implier(Program& program, Program checked, Resolver resolver)
     : program_(program), checked_(std::move(checked)), resolver_(std::move(resolver)) {}
 
-void Implier::read_invariants(const Names& invariants, const Foreign& foreign) {
+void Implier::read_invariants(const Names& invariants, const RolesOf& roles) {
   std::set<MethodId> methods;
   for (const std::string& invariant : invariants) {
     const std::size_t dot = invariant.rfind('.');
@@ -95,8 +95,7 @@ void Implier::read_invariants(const Names& invariants, const Foreign& foreign) {
     }
     methods.insert(*m);
   }
-  descent_ =
-      descent_of(checked_, methods, foreign ? foreign(checked_, methods) : std::set<MethodId>{});
+  descent_ = descent_of(checked_, methods, roles ? roles(checked_, methods) : Roles{});
 }
 
 std::pair<std::string, std::string> Implier::name_of(const FieldOf& f) const {

@@ -42,7 +42,6 @@ class Keeper {
   void finish() {
     if (program_.keeping.assertions.empty()) return;
     const bool throws = has([](const Throw&) { return true; });
-    std::vector<ExprId> steps = throws ? tests_of_emptiness() : std::vector<ExprId>{};
     ExprId value = call_of_entry(program_);
     std::vector<ExprId> rest = at_exit_;
     if (!rest.empty() && (throws || keeps_.may_excuse_errors)) {
@@ -51,8 +50,8 @@ class Keeper {
     }
     rest.insert(rest.end(), of_result_.begin(), of_result_.end());
     rest.push_back(result());
-    steps.push_back(add(Let{entry_.result, kResultOfEntry, value, add(Begin{std::move(rest)})}));
-    wrap_entry(program_, "keeping", add(Begin{std::move(steps)}));
+    wrap_entry(program_, "keeping",
+               add(Let{entry_.result, kResultOfEntry, value, add(Begin{std::move(rest)})}));
   }
 
  private:
@@ -93,21 +92,6 @@ class Keeper {
     const ExprId holds = is_static ? add(Invoke{add(Variable{owner}), invariant.name, {object}})
                                    : add(Invoke{object, invariant.name, {}});
     of_result_.push_back(asserted(add(Or{is_other, holds})));
-  }
-
-  /// A throw may be excused if only an empty structure has it. So each path decides which links of the receiver are null.
-  std::vector<ExprId> tests_of_emptiness() {
-    std::vector<ExprId> tests;
-    if (entry_.kind == Method::Kind::of_class) return tests;
-    for (const Class* c : above(program_, program_.entry_class))
-      for (const Field& f : c->fields) {
-        const Class* node = declared_class(program_, f.type.name);
-        const auto is_link = [&](const Field& g) { return g.type.name == f.type.name; };
-        if (node == nullptr || f.is_ghost || std::ranges::none_of(node->fields, is_link)) continue;
-        const ExprId link = add(ReadField{add(Variable{"this"}), f.name});
-        tests.push_back(add(And{add(Equal{link, add(Null{})}), add(Boolean{true})}));
-      }
-    return tests;
   }
 
   Program& program_;

@@ -5,6 +5,7 @@
 
 #include <heapsum/explore/concrete.hpp>
 #include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/descent.hpp>
 #include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/reach.hpp>
 
@@ -132,7 +133,8 @@ class InitializerRuns {
       for (const ExprId e : syntax::subexpressions(program_, step)) {
         const auto* write = std::get_if<syntax::WriteField>(&program_[e].node);
         if (write == nullptr || write->of_class || !roles_.fields_of_end.contains(write->slot) ||
-            syntax::field(program_, *roles_.class_of_end, write->slot).name != write->field)
+            syntax::field_of(program_, *roles_.class_of_end, write->slot) !=
+                syntax::field_of(program_, *write))
           continue;
         const auto* before = std::get_if<syntax::ReadField>(&program_[write->value].node);
         if (is_of_end && before != nullptr && before->of_class)
@@ -153,7 +155,7 @@ class InitializerRuns {
 void add_initial_state(const syntax::Program& program, syntax::Roles& roles) {
   constexpr std::size_t kMostInitializers = 16;
   const std::optional<syntax::FieldOf> end =
-      syntax::descent_of(program, syntax::named_invariants(program), roles.foreign).end;
+      syntax::descent_of(program, syntax::named_invariants(program), roles).end;
   const bool is_static = end && end->first == program.statics;
   if (end && !is_static && program.has_this() &&
       syntax::is_subclass(program, program.entry_owner, end->first))

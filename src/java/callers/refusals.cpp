@@ -32,6 +32,14 @@ std::optional<bool> guarding_answer(Answers where_it_throws, Answers where_it_re
   return is_separated ? std::optional(where_it_returns.yes) : std::nullopt;
 }
 
+std::optional<Refused> refusal_of(const ThrowInValidState& t) {
+  if (t.tests_argument) return Refused::argument;
+  if (!t.occurs_on_new_object) return {};
+  if (t.occurs_only_when_empty) return Refused::empty_structure;
+  if (t.tests_only_flags && !t.has_query) return Refused::initial_state;
+  return {};
+}
+
 std::string_view word(Refusal refusal) {
   switch (refusal) {
     case Refusal::own_throw: return "own throw";

@@ -5,11 +5,12 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/lower/foreign.hpp>
-#include <heapsum/lower/origin.hpp>
+#include <heapsum/lower/roles.hpp>
 #include <heapsum/models/elements.hpp>
 #include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/reach.hpp>
+
+#include "checked_file.hpp"
 
 namespace heapsum::lower {
 namespace {
@@ -38,12 +39,14 @@ bool names_class_as_argument(std::string_view signature) {
 
 class JavaImplier {
  public:
-  JavaImplier(const LoweredEntry& lowered, syntax::Implier& implier)
+  JavaImplier(const LoweredEntry& lowered, syntax::Implier& implier, CheckedFile& file)
       : world_(lowered.world),
         names_(lowered.names),
         entry_(lowered.entry),
         unkept_(lowered.start.keeps->unkept),
-        implier_(implier) {}
+        is_selection_(lowered.start.keeps->is_selection),
+        implier_(implier),
+        file_(file) {}
 
   std::vector<std::string> of_keys() {
     if (has_type_argument()) return {};
@@ -63,6 +66,8 @@ class JavaImplier {
     const std::string& of = element->first;
     for (const Implied kind : {Implied::keys, Implied::elements}) {
       if (unkept_.contains(syntax::implied_name(kind))) continue;
+      // The methods that are not selected are not asked whether they keep it.
+      if (kind == Implied::keys && is_selection_ && may_be_null(keys)) continue;
       const std::vector<std::string> added = implier_.add_keys(kind, keys, of);
       if (!added.empty()) implier_.assume_arguments(key_parameters(keys), of);
       return added;
@@ -97,21 +102,24 @@ class JavaImplier {
   [[nodiscard]] bool may_store(const std::vector<FieldOf>& keys) const {
     const syntax::Program& program = implier_.checked();
     const syntax::Descent& descent = implier_.descent();
-    std::set<std::string> links;
-    for (const auto* fields : {&descent.links, &descent.roots})
-      for (const FieldOf& f : *fields) links.insert(implier_.name_of(f).second);
     const auto stores = [&](syntax::ExprId e) {
       const auto* write = std::get_if<syntax::WriteField>(&program[e].node);
-      const auto is_written = [&](const FieldOf& key) {
-        return implier_.name_of(key).second == write->field;
-      };
-      return write != nullptr &&
-             (std::ranges::any_of(keys, is_written) ||
-              (links.contains(write->field) &&
-               !std::holds_alternative<syntax::Null>(program[write->value].node)));
+      if (write == nullptr) return false;
+      const FieldOf f = syntax::field_of(program, *write);
+      return std::ranges::contains(keys, f) ||
+             ((descent.links.contains(f) || descent.roots.contains(f)) &&
+              !std::holds_alternative<syntax::Null>(program[write->value].node));
     };
     return !keys.empty() &&
-           std::ranges::any_of(syntax::reached_code(program, program[program.entry].body), stores);
+           std::ranges::any_of(syntax::CallGraph(program).code(program[program.entry].body),
+                               stores);
+  }
+
+  [[nodiscard]] bool may_be_null(const std::vector<FieldOf>& keys) const {
+    return std::ranges::any_of(keys, [&](const FieldOf& key) {
+      const Klass& node = world_.hierarchy.find(names_.fields.at(implier_.name_of(key)).owner);
+      return file_.may_store_null({&node, declaration_of(key)}, implier_.descent().end.has_value());
+    });
   }
 
   [[nodiscard]] const classfile::Field* declaration_of(const FieldOf& f) const {
@@ -175,34 +183,13 @@ class JavaImplier {
   const JavaNames& names_;
   MethodPlace entry_;
   const std::set<std::string>& unkept_;
+  bool is_selection_;
   syntax::Implier& implier_;
+  CheckedFile& file_;
   bool stores_unasserted_keys_ = false;
 };
 
 }  // namespace
-
-std::set<syntax::MethodId> foreign_methods(const syntax::Program& program, const JavaNames& names,
-                                           const std::set<syntax::MethodId>& invariants) {
-  // A checker of a class of the JDK is compiled into its package.
-  std::set<std::string> checked{classfile::top_level(names.entry_owner)};
-  for (const syntax::MethodId m : invariants)
-    if (const auto owner = names.classes.find(program[program[m].owner].name);
-        owner != names.classes.end())
-      checked.insert(classfile::top_level(owner->second));
-  const auto is_of_jdk = [&](const std::string& name) {
-    return classfile::is_of_the_runtime(name) && !checked.contains(classfile::top_level(name));
-  };
-  std::set<syntax::MethodId> all;
-  for (std::size_t i = 0; i < program.methods.size(); ++i) {
-    const syntax::Method& m = program.methods[i];
-    const auto owner = names.classes.find(program[m.owner].name);
-    const bool has_body = m.kind != syntax::Method::Kind::abstract;
-    if (owner == names.classes.end() || is_of_jdk(owner->second) ||
-        models::is_lawful(owner->second) || (has_body && is_in_model(program, m.body)))
-      all.emplace(i);
-  }
-  return all;
-}
 
 void drop_unused_elements(JavaNames& names) {
   if (std::ranges::none_of(names.classes,
@@ -219,7 +206,7 @@ std::optional<std::string> add_implied(const LoweredEntry& lowered, syntax::Prog
         return lowered.world.shared.constant_or(type, value);
       },
       [&](const syntax::Program& checked, const auto& invariants) {
-        return foreign_methods(checked, lowered.names, invariants);
+        return roles_of(checked, lowered.names, invariants);
       });
   if (!implier) return {};
   const auto add = [&](const std::vector<std::string>& names) {
@@ -230,7 +217,9 @@ std::optional<std::string> add_implied(const LoweredEntry& lowered, syntax::Prog
   if (lowered.start.assumes_tree && !add(implier->add_tree()) && has_all_code)
     return fmt::format("heapsum: error: {}\n  hint: {}\n", syntax::kNoTree, syntax::kHintForNoTree);
   if (!lowered.start.keeps) return {};
-  JavaImplier java(lowered, *implier);
+  CheckedFile file(lowered.world, lowered.start, lowered.names);
+  file.add_writers(lowered.names);
+  JavaImplier java(lowered, *implier, file);
   add(java.of_sentinel());
   add(java.of_keys());
   lowered.names.stores_unasserted_keys = java.stores_unasserted_keys();

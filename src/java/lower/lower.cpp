@@ -17,6 +17,7 @@
 #include "abstract_models.hpp"
 #include "attributes.hpp"
 #include "body/flow.hpp"
+#include "checked_file.hpp"
 #include "contracts/freshness.hpp"
 #include "contracts/initialised.hpp"
 #include "deferral.hpp"
@@ -261,6 +262,13 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   else if (!is_raw && lightens_invariants(start, wish))
     invariants.lighten_in(wish, entry.value());
   if (const auto wrong = lower_all(world, wish)) return Failure{*wrong};
+  JavaNames::ForKeeps for_keeps;
+  if (start.keeps && !demand.has_abstract_models && needs_object &&
+      (has_own_throw(world) || classfile::is_of_the_runtime(named))) {
+    for_keeps = request_new_object(world, named);
+    wish.after_jobs = {};
+    if (const auto wrong = lower_all(world, wish)) return Failure{*wrong};
+  }
   if (world.is_late()) return {};
   world.keys.add_answers();
   world.instantiations.add_methods();
@@ -269,6 +277,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
   world.earlier_calls.add_bodies();
   world.elements.settle();
   JavaNames names = names_of(world, entry.value(), named);
+  names.for_keeps = std::move(for_keeps);
   if (demand.has_abstract_models)
     names.abstract_models = completed(std::move(abstract), world, is_raw);
   const auto printing = world.printing();

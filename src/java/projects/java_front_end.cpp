@@ -7,16 +7,17 @@
 
 #include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/jvm/printed.hpp>
+#include <heapsum/lower/roles.hpp>
 #include <heapsum/naming/java_front_end.hpp>
 #include <heapsum/programs/deadline.hpp>
 #include <heapsum/projects/omitted_fields.hpp>
 #include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/standard.hpp>
 
 #include <heapsum/programs/read.hpp>
 #include <heapsum/programs/regions.hpp>
 #include "contracts/contracts.hpp"
-#include "java_roles.hpp"
 
 namespace heapsum::programs {
 namespace {
@@ -57,7 +58,9 @@ class JavaTarget final : public report::JavaFrontEnd {
 
   std::vector<std::string> missing_inputs() const override { return unknown_classes(target_); }
 
-  syntax::Roles roles() const override { return java_roles(target_.program, java_); }
+  syntax::Roles roles() const override {
+    return lower::roles_of(target_.program, java_, syntax::named_invariants(target_.program));
+  }
 
   bool has_lawful_elements() const override {
     return java_.grounds.trusted.contains(assumptions::Trust::lawful_elements);

@@ -353,7 +353,19 @@ bool JavaSubject::asks_unknowns() {
 bool JavaSubject::is_symbolic_main() { return has_main(classes_, name_) && asks_unknowns(); }
 
 bool JavaSubject::is_of_invariant(const classfile::ClassFile& c, const classfile::Method& m) const {
-  return invariant_methods(c, wanted_).contains(fmt::format("{}{}", m.name, m.descriptor));
+  return invariant_methods(classes_, c, wanted_)
+      .contains(fmt::format("{}{}", m.name, m.descriptor));
+}
+
+std::set<std::string> JavaSubject::helpers_of_invariants() {
+  std::set<std::string> all;
+  for (const std::string& name : classes_of_file())
+    if (const auto found = classes_.find(name); found && found.value() != nullptr)
+      for (const std::string& method : invariant_methods(classes_, *found.value(), wanted_))
+        if (const std::string simple = method.substr(0, method.find('('));
+            !is_kept_invariant(name, simple, wanted_) && !simple.contains('$'))
+          all.insert(fmt::format("{}.{}", classfile::java_name(name), simple));
+  return all;
 }
 
 std::vector<JavaSubject::Method> JavaSubject::methods() {

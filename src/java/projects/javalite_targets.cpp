@@ -68,6 +68,9 @@ Result<TargetList, std::string> methods_of(const syntax::Program& all, const syn
                                            const Wanted& wanted) {
   TargetList list{.file = wanted.program};
   const std::set<std::string> of_invariants = invariant_methods(all, of, wanted);
+  for (const std::string& name : of_invariants)
+    if (!is_kept_invariant(of.name, name, wanted))
+      list.helpers.push_back(fmt::format("{}.{}", of.name, name));
   for (const syntax::MethodId m : of.methods) {
     if (all[m].kind == syntax::Method::Kind::abstract || of_invariants.contains(all[m].name))
       continue;

@@ -63,8 +63,10 @@ struct Settings {
   /// one of its kind and source location. One call at a time.
   std::function<void(const report::CheckFindings&)> on_interim{};
   bool has_built_inputs = false;
-  bool counts_only_bugs = false;  // as the default of --inputs built
-  bool excuses_refusals = false;  // as the default of --keeps
+  bool counts_only_bugs = false;   // as the default of --inputs built
+  bool excuses_refusals = false;   // as the default of --keeps
+  bool is_selection = false;       // as in syntax::Keeps
+  bool assumes_separation = true;  // with --keeps: no two objects of the input share a part
 };
 
 /// Sets all that --inputs built implies.

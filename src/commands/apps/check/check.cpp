@@ -186,8 +186,10 @@ void label_classes(Supply& supply, const Settings& settings, Clock::time_point b
 
 /// Adds what the verdicts rest on, and the sources that the report quotes.
 void add_grounds(CheckFindings& f, const Supply& supply, const programs::TargetList& targets,
-                 const std::set<report::TrustedFact>& trusted, std::optional<BuiltInputs>& built) {
+                 const Settings& settings, const std::set<report::TrustedFact>& trusted,
+                 std::optional<BuiltInputs>& built) {
   f.grounds = grounds_of(supply.outlines(), targets.project.get(), f.methods);
+  add_grounds_of_keeps(targets, settings, f);
   for (const report::TrustedFact& fact : trusted)
     if (std::ranges::count(f.grounds.trusted, fact.name, &report::TrustedFact::name) == 0)
       f.grounds.trusted.insert(fact);
@@ -242,7 +244,7 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
   if (built) std::ranges::move(built->check(), std::back_inserter(checked));
   CheckFindings f = audited(std::move(checked), settings, supply, targets, built);
   f.invariants = std::move(invariants);
-  add_grounds(f, supply, targets, trusted, built);
+  add_grounds(f, supply, targets, settings, trusted, built);
   finish(f, targets, settings, begin);
   return f;
 }

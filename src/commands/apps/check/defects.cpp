@@ -134,7 +134,7 @@ class Confirmer {
     // Without an obligation it completes no proof, which could hide a call that is no refusal.
     if (!shared_refusals_.contains(origin.site)) {
       if (!origin.first) failure.expression = obligation_at(origin.site);
-      failure.instruction = instruction_of(confirmed);
+      if (!confirmed.kept.is_emptiness_open) failure.instruction = instruction_of(confirmed);
     }
     failure.defect = std::move(confirmed);
   }
@@ -191,9 +191,10 @@ class Confirmer {
   void add_kept_facts(report::Defect& d, const Site& site, const semantics::InputHeap& input,
                       const Config& path) {
     d.kept.needs_inner_fields = needs_inner_fields(program_, input, path.steps + kMoreSteps);
+    if (!roles_) roles_ = task_.target.front_end()->roles();
     if (d.kind == OutcomeKind::null_dereference && java_of(task_.target)) {
       const auto is_refused = [&](const semantics::InputHeap& one) {
-        return dereferences_null_element(program_, one, path.steps + kMoreSteps);
+        return dereferences_null_element(program_, *roles_, one, path.steps + kMoreSteps);
       };
       const auto all =
           is_refused(input) ? explored_.kept.inputs_of_throw(desk_, site.where) : std::nullopt;
@@ -201,10 +202,12 @@ class Confirmer {
       return;
     }
     if (site.kind != OutcomeKind::exception || is_error_class(program_, path.outcome().of)) return;
-    const Refusal refusal = refusal_in(program_, input, path.steps + kMoreSteps, [&] {
-      return explored_.kept.inputs_of_throw(desk_, site.where);
-    });
+    Refusal refusal = refusal_in(task_, *roles_, site.where, input, path.steps + kMoreSteps,
+                                 [&] { return explored_.kept.inputs_of_throw(desk_, site.where); });
     d.kept.refusal = refusal.reason;
+    d.kept.is_emptiness_open = refusal.is_emptiness_open;
+    d.kept.other_input = refusal.other_input;
+    all_.deferred.merge(refusal.deferred);
     if (refusal.is_shared) shared_refusals_.insert(site);
   }
 
@@ -526,6 +529,7 @@ class Confirmer {
   Defects all_{};
   std::set<syntax::ExprId> overflowing_{};  // the calls that begin a confirmed overflow
   std::set<Site> shared_refusals_;
+  std::optional<syntax::Roles> roles_;              // with --keeps
   bool is_rethrown_ = false;                        // the paths that are being confirmed
   bool has_hung_ = false, has_moved_keys_ = false;  // the last replay in Java
 };

@@ -24,8 +24,8 @@
 #include "java/failures.hpp"
 #include "java/second_opinion.hpp"
 #include "keeping/other_passes.hpp"
+#include "keeping/ownership/ownership.hpp"
 #include "keeping/tree_shape.hpp"
-#include "keeping/unasserted.hpp"
 #include "ledger.hpp"
 #include "obligations.hpp"
 
@@ -54,6 +54,8 @@ class MethodRun {
   CheckedMethod run() {
     describe(java_.hunt != nullptr || can_fail(program_) ? explored() : explore::Result{});
     if (java_.hunt != nullptr) return hunted();
+    // Under another policy, the path that was dropped may have separate inputs too.
+    if (searched_.row.assumes_separation && !is_lazy(task_)) return again_lazily();
     list_properties(confirm());
     checked_.needs_code = reaches_deferred();
     checked_.table.add(std::move(searched_));
@@ -67,6 +69,20 @@ class MethodRun {
     for (const auto& [lowered, name] : java_of(task_.target)->classes)
       if (!classfile::is_of_the_runtime(name) && java_.hunt->is_library(name)) all.insert(name);
     return all;
+  }
+
+  static bool is_lazy(const task::Task& task) {
+    return task.settings.mode.policy == semantics::PolicyName::lazy && !task.unfolded &&
+           task.settings.merge == explore::Merge::none;
+  }
+
+  CheckedMethod again_lazily() const {
+    const task::Task lazy = lazily(task_);
+    Beyond once = beyond_;
+    once.takes_turns = false;
+    CheckedMethod found = MethodRun(lazy, java_, once, reporter_).run();
+    found.work += checked_.work;
+    return found;
   }
 
   /// A linked program grows. The new places take the address of the old, which the ledger has.
@@ -101,6 +117,7 @@ class MethodRun {
     explore::Hooks hooks;
     hooks.on_path = [&](std::uint64_t, const Config& c) {
       if (beyond_.takes_turns) put_off_pause(budget, ++paths);
+      if (needs_sharing(c)) return ledger_.look_at(c.history);
       kept_.see(c);
       if (is_left_out(task_.target, c.outcome(), beyond_.ignored))
         return ledger_.look_at(c.history);
@@ -116,11 +133,24 @@ class MethodRun {
     hooks.on_progress = reporter_.exploring(places_->entry());
     hooks.keep = desk_.keep();
     hooks.is_enough = [&](const explore::Result& so_far) {
+      if (searched_.row.assumes_separation && !is_lazy(task_)) return true;
       return beyond_.most && task::kWorkOfSetup + desk_.work(so_far.steps) > *beyond_.most;
     };
     const auto joins = [this](const Config& c) { ledger_.look_at(c.history); };
     if (beyond_.rounds && !beyond_.shown) leave_time_for_induction(program_, budget);
     return desk_.search(budget, hooks, {joins});
+  }
+
+  /// The path fails on objects that share a part, which the rule of ownership lets no method make.
+  bool needs_sharing(const Config& ended) {
+    const OutcomeKind kind = ended.outcome().kind;
+    if (!beyond_.assumes_separation || task_.input || !syntax::keeps_invariants(program_) ||
+        !semantics::is_error(kind) || kind == OutcomeKind::exception)
+      return false;
+    if (!ownership_) ownership_.emplace(task_);
+    const auto input = ownership_->has_parts() ? desk_.input_of(ended) : std::nullopt;
+    if (!input || ownership_->is_separate(*input)) return false;
+    return searched_.row.assumes_separation = true;
   }
 
   /// The excuse of a throw depends on all its paths, and a broken invariant after one makes two defects.
@@ -200,8 +230,6 @@ class MethodRun {
 
   void add_gaps_of_program() {
     if (auto gap = doubt_of_tree_shape(task_)) searched_.gaps.push_back(*std::move(gap));
-    if (auto gap = unasserted_objects(task_.target, !ledger_.failures().empty()))
-      searched_.gaps.push_back(*std::move(gap));
     const std::vector<std::string> lasting = programs::gaps_beside_stubs(task_.target);
     const std::vector<std::string> unread = statics_of_doomed(task_);
     for (std::string& reason : task::reasons_of_program(task_)) {
@@ -294,6 +322,7 @@ class MethodRun {
   Ledger ledger_;
   KeptPaths kept_{task_};
   const Explored explored_{task_, desk_, *places_, ledger_, kept_, beyond_.ignored};
+  std::optional<Ownership> ownership_{};
   EarlyDefects early_{};
   verdict::Searched searched_{};
   CheckedMethod checked_{};

@@ -89,6 +89,7 @@ struct Beyond {
   std::optional<task::Claim> opinion_on{};     // a JVM tests this, and nothing is explored
   bool takes_turns = false;                    // its limit on paths is a pause for merging
   bool excuses_by_label = false;               // so each chain of calls to a failure needs its own
+  bool assumes_separation = false;             // as in Settings
   bool is_first = false;                       // of the attempts within the given bounds
 };
 

@@ -241,7 +241,7 @@ class Checker {
   /// Higher bounds may decide it, or show more of its defects.
   [[nodiscard]] bool is_open(const CheckedMethod& m) const {
     if (m.is_stopped() || !m.left_out_by().any()) return false;
-    if (m.table.verdict() == Verdict::within_bounds && settings_.raised.any()) return true;
+    if (apart_from_refusals(m) == Verdict::within_bounds && settings_.raised.any()) return true;
     return is_patient() ||
            (apart_from_refusals(m) == Verdict::inconclusive && m.table.unconfirmed().empty());
   }

@@ -7,7 +7,7 @@
 #include <heapsum/base/match.hpp>
 #include <heapsum/syntax/operators.hpp>
 
-#include "bounds/recursion.hpp"
+#include <heapsum/syntax/reach.hpp>
 
 namespace heapsum::check {
 
@@ -132,7 +132,9 @@ bool is_allowed(const syntax::Program& program, ExprId at) {
 }
 
 bool can_fail(const syntax::Program& program) {
-  return !sites(program).empty() || (program.is_from_class_files() && recurses(program)) ||
+  return !sites(program).empty() ||
+         (program.is_from_class_files() &&
+          syntax::CallGraph(program).leads_to_recursion(program.entry)) ||
          std::ranges::any_of(program.exprs, [](const syntax::Expr& e) {
            return std::holds_alternative<syntax::Assume>(e.node) ||
                   std::holds_alternative<syntax::Unsupported>(e.node);

@@ -47,9 +47,12 @@ std::string proved_on_trees(const MethodCheck& m, const Induction& proof) {
   const std::string kept = proof.other_passes.empty()
                                ? "the invariant"
                                : fmt::format("{}", fmt::join(proof.passes, ", "));
-  return fmt::format("proved for trees of every size: it {}ends, and {}",
+  return fmt::format("proved for trees of every size: it {}ends, and {}{}",
                      m.options.keeps_invariants ? fmt::format("keeps {}, ", kept) : "",
-                     m.verdict == Verdict::violation ? "fails only as listed" : "cannot fail");
+                     m.verdict == Verdict::violation ? "fails only as listed" : "cannot fail",
+                     proof.is_depth_open
+                         ? " unless the stack is full; the depth of its recursion is not proved"
+                         : "");
 }
 
 std::string failure_sentence(const Breakage& b) {

@@ -8,7 +8,7 @@
 
 #include <heapsum/lower/bookkeeping.hpp>
 #include <heapsum/lower/origin.hpp>
-#include <heapsum/syntax/reach.hpp>
+#include <heapsum/syntax/loops.hpp>
 
 namespace heapsum::prover {
 namespace {
@@ -99,14 +99,12 @@ class Counter {
       if (as<syntax::Variable>(e) != nullptr &&
           !assignments_of(as<syntax::Variable>(e)->slot).empty())
         return false;
-    std::vector<ExprId> run = loop_.code;
+    const syntax::CallGraph graph(program_);
+    std::set<syntax::FieldOf> written = syntax::field_use(program_, loop_.code).writes;
     for (const ExprId e : loop_.code)
-      if (as<syntax::Invoke>(e) != nullptr)
-        std::ranges::copy(syntax::reached_code(program_, e), std::back_inserter(run));
-    const std::set<std::string> written = syntax::field_use(program_, run).writes;
-    return std::ranges::none_of(
-        lower::declared_field_use(program_, syntax::reached_code(program_, bound)).reads,
-        [&](const std::string& field) { return written.contains(field); });
+      if (as<syntax::Invoke>(e) != nullptr) written.merge(graph.effects(e).writes);
+    return std::ranges::none_of(lower::declared_field_use(program_, graph.code(bound)).reads,
+                                [&](const syntax::FieldOf& f) { return written.contains(f); });
   }
 
   [[nodiscard]] bool is_library_call(const syntax::Invoke& call, std::string_view name) const {
@@ -136,55 +134,33 @@ class Counter {
   const CountedLoop& loop_;
 };
 
-bool is_counted(const Program& program, ExprId at, const syntax::While& e) {
-  CountedLoop loop{e.condition, true, syntax::subexpressions(program, at), {e.body}};
+bool is_counted(const Program& program, const syntax::Loop& found, const syntax::While& e) {
+  CountedLoop loop{e.condition, true, {std::from_range, found.code}, {e.body}};
   while (const auto* both = std::get_if<syntax::And>(&program[loop.test].node))
     loop.test = both->left;
-  const auto continues = [&](ExprId part) {
-    return std::holds_alternative<syntax::ContinueLoop>(program[part].node);
-  };
-  return std::ranges::none_of(loop.code, continues) && Counter(program, loop).ends();
+  return found.back_edges.empty() && Counter(program, loop).ends();
 }
 
-/// The loop has the blocks from its head to the last one that jumps back to it.
-bool is_counted(const Program& program, const syntax::Goto& back) {
-  const auto& blocks = std::get<syntax::Blocks>(program[back.blocks].node).blocks;
-  const auto jumps_of = [&](std::size_t block) {
-    std::vector<const syntax::Goto*> all;
-    for (const ExprId e : syntax::subexpressions(program, blocks[block].body))
-      if (const auto* jump = std::get_if<syntax::Goto>(&program[e].node);
-          jump != nullptr && jump->blocks == back.blocks)
-        all.push_back(jump);
-    return all;
+bool is_counted(const Program& program, const syntax::Loop& found, const syntax::Blocks& e) {
+  CountedLoop loop{
+      .test = {}, .goes_on_if = {}, .code = {std::from_range, found.code}, .sequences = {}};
+  for (const ExprId body : found.bodies)
+    if (const std::vector<ExprId> parts = syntax::subexpressions(program, body);
+        std::ranges::find_first_of(parts, found.back_edges) != parts.end())
+      loop.sequences.push_back(body);
+  const ExprId last = steps_of(program, e.blocks[found.head.index].body).back();
+  const auto* branch = std::get_if<syntax::If>(&program[last].node);
+  if (!found.has_one_entry || branch == nullptr) return false;
+  const auto yes = syntax::target_of(program[branch->then_branch].node),
+             no = syntax::target_of(program[branch->else_branch].node);
+  const auto stays = [&](syntax::Label to) {
+    return to.owner == found.head.owner && found.blocks.contains(to.index);
   };
-  CountedLoop loop{};
-  std::size_t last = back.target;
-  for (std::size_t i = back.target; i < blocks.size(); ++i)
-    if (std::ranges::count(jumps_of(i), back.target, &syntax::Goto::target) > 0) {
-      loop.sequences.push_back(blocks[i].body);
-      last = i;
-    }
-  // No other loop may lead from a later block back into this one.
-  for (std::size_t i = last + 1; i < blocks.size(); ++i)
-    for (const syntax::Goto* jump : jumps_of(i))
-      if (jump->target >= back.target && jump->target <= last) return false;
-  for (std::size_t i = back.target; i <= last; ++i)
-    std::ranges::copy(syntax::subexpressions(program, blocks[i].body),
-                      std::back_inserter(loop.code));
-  const auto* branch =
-      std::get_if<syntax::If>(&program[steps_of(program, blocks[back.target].body).back()].node);
-  const auto* yes =
-      branch != nullptr ? std::get_if<syntax::Goto>(&program[branch->then_branch].node) : nullptr;
-  const auto* no =
-      branch != nullptr ? std::get_if<syntax::Goto>(&program[branch->else_branch].node) : nullptr;
-  const auto stays = [&](const syntax::Goto* jump) {
-    return jump->target >= back.target && jump->target <= last;
-  };
-  if (yes == nullptr || no == nullptr || stays(yes) == stays(no)) return false;
+  if (!yes || !no || stays(*yes) == stays(*no)) return false;
   loop.test = branch->condition;
-  loop.goes_on_if = stays(yes);
+  loop.goes_on_if = stays(*yes);
   loop.first_step = syntax::subexpressions(
-      program, steps_of(program, blocks[(stays(yes) ? yes : no)->target].body).front());
+      program, steps_of(program, e.blocks[(loop.goes_on_if ? yes : no)->index].body).front());
   return Counter(program, loop).ends();
 }
 
@@ -192,12 +168,13 @@ bool is_counted(const Program& program, const syntax::Goto& back) {
 
 std::set<ExprId> uncounted_loops(const Program& program, ExprId whole) {
   std::set<ExprId> all;
-  for (const ExprId e : syntax::subexpressions(program, whole)) {
-    const auto* loop = std::get_if<syntax::While>(&program[e].node);
-    const auto* jump = std::get_if<syntax::Goto>(&program[e].node);
-    if ((loop != nullptr && !is_counted(program, e, *loop)) ||
-        (jump != nullptr && jump->back && !is_counted(program, *jump)))
-      all.insert(e);
+  for (const syntax::Loop& loop : syntax::loops_in(program, syntax::CallGraph(program), whole)) {
+    const syntax::Node& owner = program[loop.head.owner].node;
+    if (const auto* e = std::get_if<syntax::While>(&owner)) {
+      if (!is_counted(program, loop, *e)) all.insert(loop.head.owner);
+    } else if (!is_counted(program, loop, std::get<syntax::Blocks>(owner))) {
+      all.insert_range(loop.back_edges);
+    }
   }
   return all;
 }

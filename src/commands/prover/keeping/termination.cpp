@@ -26,11 +26,10 @@ using syntax::Program;
 class LoopSlice {
  public:
   LoopSlice(const Program& program, ExprId assertion, bool has_measures) : program_(program) {
-    for (const MethodId m : syntax::reached_methods(program, assertion)) {
+    for (const MethodId m : graph_.reached(assertion)) {
       if (program[m].is_library) continue;
       repeating_.merge(uncounted_loops(program, program[m].body));
-      if (!has_measures && syntax::reached_methods(program, program[m].body).contains(m))
-        repeating_.insert(program[m].body);
+      if (!has_measures && graph_.is_recursive(m)) repeating_.insert(program[m].body);
     }
   }
 
@@ -50,7 +49,7 @@ class LoopSlice {
   bool repeats(ExprId e) {
     const auto [known, is_new] = repeats_.try_emplace(e);
     if (is_new)
-      known->second = std::ranges::any_of(syntax::reached_code(program_, e),
+      known->second = std::ranges::any_of(graph_.code(e),
                                           [&](ExprId part) { return repeating_.contains(part); });
     return known->second;
   }
@@ -61,7 +60,7 @@ class LoopSlice {
   }
 
   void add_whole(ExprId e) {
-    std::ranges::copy(syntax::reached_code(program_, e), std::back_inserter(slice_));
+    std::ranges::copy(graph_.code(e), std::back_inserter(slice_));
     for (const ExprId part : syntax::subexpressions(program_, e))
       if (const auto* variable = as<syntax::Variable>(part)) variables_.insert(variable->slot);
   }
@@ -165,6 +164,7 @@ class LoopSlice {
   }
 
   const Program& program_;
+  const syntax::CallGraph graph_{program_};
   std::set<ExprId> repeating_;  // the loops that are not counted, and the bodies of recursions
   std::map<ExprId, bool> repeats_;
   std::set<MethodId> decisive_;
@@ -185,24 +185,20 @@ bool must_return(const Program& program, ExprId assertion, bool has_measures) {
   LoopSlice slice(program, assertion, has_measures);
   if (!slice.has_repetition()) return true;
   if (is_of_result(program, assertion)) return false;
-  const syntax::FieldUse whole =
-      lower::declared_field_use(program, syntax::reached_code(program, assertion));
-  const auto is_read = [&](const std::string& field) { return whole.reads.contains(field); };
+  const syntax::CallGraph graph(program);
+  const syntax::FieldUse whole = lower::declared_field_use(program, graph.code(assertion));
   // Values that the invariant stores in objects are not followed. Its first run may have changed them, too.
-  const std::set<std::string> needed =
-      std::ranges::any_of(whole.writes, is_read)
+  const std::set<syntax::FieldOf> needed =
+      std::ranges::find_first_of(whole.writes, whole.reads) != whole.writes.end()
           ? whole.reads
           : lower::declared_field_use(
                 program, std::move(slice).of(syntax::invariant_call(program, assertion)))
                 .reads;
-  std::set<std::string> written =
-      syntax::field_use(program, syntax::reached_code(program, syntax::kept_call(program))).writes;
-  for (const MethodId m : syntax::reached_methods(program, assertion))
+  std::set<syntax::FieldOf> written = graph.effects(syntax::kept_call(program)).writes;
+  for (const MethodId m : graph.reached(assertion))
     if (!program[m].is_library)
-      written.merge(
-          syntax::field_use(program, syntax::subexpressions(program, program[m].body)).writes);
-  return std::ranges::none_of(needed,
-                              [&](const std::string& field) { return written.contains(field); });
+      written.merge(syntax::field_use(program, graph.parts(program[m].body)).writes);
+  return std::ranges::find_first_of(needed, written) == needed.end();
 }
 
 }  // namespace heapsum::prover

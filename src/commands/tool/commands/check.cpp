@@ -268,6 +268,29 @@ int laws_checked(const options::Check& options, const std::set<std::string>& kno
                    outputs.value());
 }
 
+/// Some method may make two objects share a part. A selection may have left it out, and then a check of all methods tells.
+bool breaks_separation(const CheckFindings& found, options::Check options,
+                       const RunBudget& budget) {
+  if (std::ranges::any_of(found.methods, &report::MethodCheck::breaks_separation)) return true;
+  if (!options.how.is_selection) return false;
+  if (!programs::may_be_java(options.what.program)) {
+    options.of_class = found.methods.front().entry.substr(0, found.methods.front().entry.find('.'));
+  } else {
+    options.of_class.clear();
+    java_options(options.what).include = java_options(options.what).exclude = {};
+    java_options(options.what).all_classes = true;
+  }
+  options.what.entry.clear();
+  const auto all = programs::list_targets(options.what, options.of_class,
+                                          options.how.how.budget.timeout_seconds);
+  if (!all) return true;
+  check::Settings how = settings_within(budget, options);
+  how.on_interim = {};
+  const auto whole = check_list(all.value(), options, {how, nullptr, {}});
+  return !whole || std::ranges::any_of(whole.value().findings.methods,
+                                       &report::MethodCheck::breaks_separation);
+}
+
 /// Once.
 int checked(const options::Check& options, cluster::Job* job) {
   if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
@@ -286,13 +309,20 @@ int checked(const options::Check& options, cluster::Job* job) {
   if (!outputs) return complain(outputs.error(), kUsage);
   const task::Clock::time_point begin = task::Clock::now() - list.took;
   auto found = check_list(list, options, {settings_within(budget, options), job, known.value()});
-  for (programs::Wanted what = options.what;
-       found && what.keeps && check::add_unkept(found.value().findings, what.keeps->unkept);) {
-    read = programs::list_targets(what, options.of_class, options.how.how.budget.timeout_seconds);
+  for (options::Check next = options; found && next.what.keeps;) {
+    const CheckFindings& so_far = found.value().findings;
+    if (!check::add_unkept(so_far, next.what.keeps->unkept)) {
+      if (std::ranges::none_of(so_far.methods, &report::MethodCheck::assumes_separation) ||
+          !breaks_separation(so_far, next, budget))
+        break;
+      next.how.assumes_separation = false;
+    }
+    read =
+        programs::list_targets(next.what, options.of_class, options.how.how.budget.timeout_seconds);
     if (!read) return complain(read.error(), kBadInput);
     list = std::move(read).value();
     list.took = task::Clock::now() - begin;
-    found = check_list(list, options, {settings_within(budget, options), nullptr, known.value()});
+    found = check_list(list, options, {settings_within(budget, next), nullptr, known.value()});
   }
   if (!found) return complain(found.error(), kBadInput);
   budget.end_watch();

@@ -6,7 +6,7 @@
 
 #include <heapsum/base/match.hpp>
 #include <heapsum/syntax/block_order.hpp>
-#include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/reach.hpp>
 
 namespace heapsum::explore {
 
@@ -20,13 +20,6 @@ namespace {
 template <typename... Kinds>
 bool is_one_of(const auto& variant) {
   return (std::holds_alternative<Kinds>(variant) || ...);
-}
-
-std::vector<ExprId> subexpressions(const syntax::Program& program, ExprId root) {
-  std::vector<ExprId> all{root};
-  for (std::size_t i = 0; i < all.size(); ++i)
-    for (const ExprId child : syntax::children(program[all[i]].node)) all.push_back(child);
-  return all;
 }
 
 ExprId expression_of(const Frame& frame) {
@@ -69,26 +62,20 @@ bool always_jumps(const syntax::Program& program, ExprId root) {
 bool has_read_only_assumptions(const syntax::Program& program) {
   using namespace syntax;
   if (program.linker != nullptr) return false;
-  std::set<std::uint32_t> called;
-  std::vector<ExprId> bodies = program.assumptions;
-  for (std::size_t i = 0; i < bodies.size(); ++i)
-    for (const ExprId at : subexpressions(program, bodies[i])) {
-      const Node& e = program[at].node;
-      if (is_one_of<WriteField, WriteElement, Unsupported, CallByContract>(e)) return false;
-      const auto* call = std::get_if<Invoke>(&e);
-      if (call == nullptr || !called.insert(program[call->target].selector).second) continue;
-      for (const Method& m : program.methods)
-        if (m.selector == program[call->target].selector &&
-            !(m.contract.pure && program.is_from_class_files()))
-          bodies.push_back(m.body);
-    }
-  return true;
+  const CallGraph code(program, {.is_left_out = [&](const Invoke&, MethodId m) {
+                         return program[m].contract.pure && program.is_from_class_files();
+                       }});
+  return std::ranges::none_of(program.assumptions, [&](ExprId assumption) {
+    return std::ranges::any_of(code.code(assumption), [&](ExprId at) {
+      return is_one_of<WriteField, WriteElement, Unsupported, CallByContract>(program[at].node);
+    });
+  });
 }
 
 const Passes::Body& Passes::body_of(syntax::MethodId method) {
   if (const auto known = bodies_.find(method); known != bodies_.end()) return known->second;
   Body body{syntax::Liveness(program_, method)};
-  std::vector<ExprId> blocks = subexpressions(program_, program_[method].body);
+  std::vector<ExprId> blocks = syntax::subexpressions(program_, program_[method].body);
   std::erase_if(blocks, [&](ExprId e) { return !is_one_of<syntax::Blocks>(program_[e].node); });
   if (blocks.size() == 1) add_loops(body, blocks[0]);
   return bodies_.emplace(method, std::move(body)).first->second;
@@ -106,7 +93,7 @@ void Passes::add_loops(Body& body, ExprId blocks) const {
     bool is_pass = true;
     for (const ExprId block : inside) {
       is_pass &= always_jumps(program_, block);
-      for (const ExprId at : subexpressions(program_, block)) {
+      for (const ExprId at : syntax::subexpressions(program_, block)) {
         body.loop_of.emplace(at, body.loops.size());
         const syntax::Node& e = program_[at].node;
         if (const auto* store = std::get_if<syntax::Assign>(&e)) assigned.insert(store->slot);

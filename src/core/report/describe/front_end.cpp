@@ -9,7 +9,7 @@
 
 namespace heapsum::report {
 
-syntax::Roles FrontEnd::roles() const { return {}; }
+syntax::Roles FrontEnd::roles() const { return syntax::roles_of_javalite(program_); }
 
 std::string FrontEnd::entry() const { return syntax::entry_name(program_); }
 

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/base/check.hpp>
+#include <heapsum/syntax/fields.hpp>
 
 #include "numbers.hpp"
 #include "words.hpp"
@@ -88,6 +89,7 @@ Typing ExpressionChecker::of(ReadField& e, Span) {
   const auto slot = field_of(*in, e.field, e.field_at);
   if (!slot) return {};
   e.slot = *slot;
+  e.declared_in = syntax::field_of(program_, *in, *slot).first;
   return declared(program_[*in].fields[slot->index()].type);
 }
 
@@ -110,6 +112,7 @@ Typing ExpressionChecker::of(WriteField& e, Span) {
   const auto slot = field_of(*in, e.field, e.field_at);
   if (!slot) return {};
   e.slot = *slot;
+  e.declared_in = syntax::field_of(program_, *in, *slot).first;
   if (is_array(program_, *in))
     complaints_.add(e.field_at, "the length of an array cannot be written",
                     "allocate another array: (new (array T) e)");

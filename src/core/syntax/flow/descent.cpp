@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <tuple>
 
 #include <heapsum/syntax/children.hpp>
@@ -14,9 +15,8 @@ namespace {
 /// The graph of all places that hold references. An edge may lead through fields that link objects of one class.
 class ReferenceFlow {
  public:
-  ReferenceFlow(const Program& program, const std::set<MethodId>& invariants,
-                const std::set<MethodId>& foreign)
-      : program_(program), foreign_(foreign) {
+  ReferenceFlow(const Program& program, const std::set<MethodId>& invariants, const Roles& roles)
+      : program_(program), roles_(roles) {
     for (const MethodId m : invariants) visit(m);
   }
 
@@ -106,19 +106,21 @@ class ReferenceFlow {
     });
   }
 
+  /// Only an initializer writes a static field, and only a constructor any other, in its own object.
   [[nodiscard]] bool is_fixed(const FieldOf& f) const {
-    const bool is_static = f.first == program_.statics;
-    const std::string& name = field(program_, f.first, f.second).name;
-    return std::ranges::all_of(program_.methods, [&](const Method& m) {
+    const auto changes_it = [&](std::size_t i) {
+      const Method& m = program_.methods[i];
       if (m.role == Method::Role::wrapper || m.kind == Method::Kind::abstract ||
-          (is_static ? m.name.starts_with("initialise-") : m.role == Method::Role::constructor))
-        return true;
-      return std::ranges::none_of(subexpressions(program_, m.body), [&](ExprId e) {
+          (f.first == program_.statics && roles_.initializers.contains(MethodId(i))))
+        return false;
+      return std::ranges::any_of(subexpressions(program_, m.body), [&](ExprId e) {
         const auto* write = std::get_if<WriteField>(&program_[e].node);
-        return write != nullptr && write->slot == f.second && write->of_class == is_static &&
-               (is_static || write->field == name);
+        return write != nullptr && field_of(program_, *write) == f &&
+               (write->of_class || m.role != Method::Role::constructor ||
+                write->object.index() != 0);
       });
-    });
+    };
+    return std::ranges::none_of(std::views::iota(0UZ, program_.methods.size()), changes_it);
   }
 
   /// The result includes the store itself.
@@ -149,7 +151,7 @@ class ReferenceFlow {
     found_.reads.insert(f);
     if (type.kind != Type::Kind::object) return {};
     if (e.of_class || type.of == program_.object || !is_subclass(program_, f.first, type.of) ||
-        program_[type.of].name == "Comparable")
+        roles_.element_types.contains(type.of))
       return {{store_of(f)}};
     Values all;
     for (Value v : holders) {
@@ -159,16 +161,16 @@ class ReferenceFlow {
     return all;
   }
 
-  /// Lowering wraps reads in static functions that return what they are given.
-  Values called(const Invoke& e, Type type, std::vector<Values> operands) {
-    if (e.method.starts_with("compare"))
+  Values called(const Invoke& e, std::vector<Values> operands) {
+    if (roles_.orderings.contains(e.target))
       for (const Values& operand : operands) flow(operand, kOrdering);
+    if (roles_.identity_tests.contains(e.target)) note_comparison(operands[0], operands[1]);
+    if (roles_.passing.contains(e.target)) return operands[0];
+    if (roles_.foreign.contains(e.target)) return {};
     if (e.of_class) operands.emplace(operands.begin());
-    if (foreign_.contains(e.target))
-      return e.of_class && !e.arguments.empty() && type.is_reference() ? operands[1] : Values{};
     Values results;
     for (const MethodId m : targets_of(program_, e)) {
-      if (foreign_.contains(m)) continue;
+      if (roles_.foreign.contains(m)) continue;
       visit(m);
       for (std::size_t i = 0; i < operands.size(); ++i)
         flow(operands[i], variable(m, LocalSlot(i)));
@@ -212,8 +214,7 @@ class ReferenceFlow {
     }
     if (const auto* e = std::get_if<ReadField>(&node))
       return read(*e, program_[at].type, parts.empty() ? Values{} : parts[0]);
-    if (const auto* e = std::get_if<Invoke>(&node))
-      return called(*e, program_[at].type, std::move(parts));
+    if (const auto* e = std::get_if<Invoke>(&node)) return called(*e, std::move(parts));
     if (std::holds_alternative<Equal>(node)) note_comparison(parts[0], parts[1]);
     Values all;
     for (std::size_t i = 0; i < parts.size() && program_[at].type.is_reference(); ++i)
@@ -227,7 +228,7 @@ class ReferenceFlow {
   }
 
   const Program& program_;
-  const std::set<MethodId>& foreign_;
+  const Roles& roles_;
   std::set<MethodId> visited_;
   std::map<Store, Values> edges_;
   std::set<std::pair<Store, Store>> comparisons_;
@@ -236,17 +237,9 @@ class ReferenceFlow {
 
 }  // namespace
 
-FieldOf field_of(const Program& program, const ReadField& read) {
-  if (read.of_class) return {*program.statics, read.slot};
-  ClassId owner = program[read.object].type.of;
-  while (program[owner].extends && has_slot(program, program[owner].extends->resolved, read.slot))
-    owner = program[owner].extends->resolved;
-  return {owner, read.slot};
-}
-
 Descent descent_of(const Program& program, const std::set<MethodId>& invariants,
-                   const std::set<MethodId>& foreign) {
-  return ReferenceFlow(program, invariants, foreign).descent(invariants);
+                   const Roles& roles) {
+  return ReferenceFlow(program, invariants, roles).descent(invariants);
 }
 
 }  // namespace heapsum::syntax

@@ -27,45 +27,73 @@ std::set<MethodId> targets_of(const Program& program, const Invoke& call) {
   return all;
 }
 
-std::set<MethodId> reached_methods(const Program& program, ExprId from) {
+std::vector<ExprId> CallGraph::parts(ExprId whole) const {
+  std::vector all{whole};
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (!filter_.is_opaque || !filter_.is_opaque(all[i]))
+      all.append_range(children(program_[all[i]].node));
+  return all;
+}
+
+std::set<MethodId> CallGraph::called_in(ExprId whole) const {
   std::set<MethodId> all;
-  for (std::vector open{from}; !open.empty();) {
-    const std::vector<ExprId> code = subexpressions(program, open.back());
+  for (const ExprId e : parts(whole))
+    if (const auto* call = std::get_if<Invoke>(&program_[e].node))
+      for (const MethodId m : targets_of(program_, *call))
+        if (!filter_.is_left_out || !filter_.is_left_out(*call, m)) all.insert(m);
+  return all;
+}
+
+const std::set<MethodId>& CallGraph::callees(MethodId m) const {
+  const auto [known, is_new] = callees_.try_emplace(m);
+  if (is_new) known->second = called_in(program_[m].body);
+  return known->second;
+}
+
+std::set<MethodId> CallGraph::reached(ExprId from) const {
+  std::set<MethodId> all = called_in(from);
+  for (std::vector open(std::from_range, all); !open.empty();) {
+    const MethodId caller = open.back();
     open.pop_back();
-    for (const ExprId e : code)
-      if (const auto* call = std::get_if<Invoke>(&program[e].node))
-        for (const MethodId m : targets_of(program, *call))
-          if (all.insert(m).second) open.push_back(program[m].body);
+    for (const MethodId m : callees(caller))
+      if (all.insert(m).second) open.push_back(m);
   }
   return all;
 }
 
-std::vector<ExprId> reached_code(const Program& program, ExprId from) {
-  std::vector<ExprId> all = subexpressions(program, from);
-  for (const MethodId m : reached_methods(program, from))
-    std::ranges::copy(subexpressions(program, program[m].body), std::back_inserter(all));
+std::vector<ExprId> CallGraph::code(ExprId from) const {
+  std::vector<ExprId> all = parts(from);
+  for (const MethodId m : reached(from)) all.append_range(parts(program_[m].body));
   return all;
 }
 
-FieldUse field_use(const Program& program, const std::vector<ExprId>& code) {
-  constexpr const char* kElement = "[]";
-  FieldUse use;
-  for (const ExprId e : code) {
-    const Node& node = program[e].node;
-    if (const auto* read = std::get_if<ReadField>(&node)) use.reads.insert(read->field);
-    if (const auto* write = std::get_if<WriteField>(&node)) use.writes.insert(write->field);
-    if (std::holds_alternative<ReadElement>(node)) use.reads.insert(kElement);
-    if (std::holds_alternative<WriteElement>(node)) use.writes.insert(kElement);
+bool CallGraph::is_recursive(MethodId m) const { return reached(program_[m].body).contains(m); }
+
+void CallGraph::search(MethodId first, const std::function<void(MethodId, Met)>& visit) const {
+  std::set<MethodId> seen, active, met_again;
+  std::vector<std::pair<MethodId, std::set<MethodId>::const_iterator>> stack;
+  const auto meet = [&](MethodId m) {
+    if (active.contains(m) && met_again.insert(m).second) visit(m, Met::on_cycle);
+    if (!seen.insert(m).second) return;
+    visit(m, Met::first);
+    active.insert(m);
+    stack.emplace_back(m, callees(m).begin());
+  };
+  for (meet(first); !stack.empty();) {
+    auto& [caller, next] = stack.back();
+    if (next != callees(caller).end()) {
+      meet(*next++);
+    } else {
+      active.erase(caller);
+      stack.pop_back();
+    }
   }
-  return use;
 }
 
-bool is_linked_class(const Program& program, ClassId of) {
-  return !is_array(program, of) && std::ranges::any_of(program[of].fields, [&](const Field& f) {
-    const Type type = f.type.resolved;
-    return !f.is_gap() && type.kind == Type::Kind::object && type.of != program.object &&
-           is_subclass(program, of, type.of);
-  });
+bool CallGraph::leads_to_recursion(MethodId first) const {
+  bool has_cycle = false;
+  search(first, [&](MethodId, Met met) { has_cycle |= met == Met::on_cycle; });
+  return has_cycle;
 }
 
 }  // namespace heapsum::syntax

@@ -48,7 +48,7 @@ std::optional<Misfit> misfit_of_method(const syntax::Program& whole, const synta
   if (syntax::keeps_invariants(whole)) return std::nullopt;
   const syntax::Program program = syntax::without_assumptions(whole);
   for (const MethodId m : methods_of_entry(program, roles))
-    for (const syntax::ExprId e : parts_of(program, roles, program[m].body))
+    for (const syntax::ExprId e : folded_code(program, roles).parts(program[m].body))
       if (program[e].type.is_floating() && !program[m].is_library)
         return Misfit{"computes with floating-point numbers", e};
   return std::nullopt;
@@ -58,7 +58,7 @@ std::optional<Misfit> misfit_of_method(const syntax::Program& whole, const synta
 bool is_identity(const syntax::Program& program, const syntax::Roles& roles, MethodId resolver) {
   if (roles.enums.contains(program[resolver].parameters[0].type.resolved.of)) return true;
   return std::ranges::all_of(
-      parts_of(program, roles, program[resolver].body), [&](syntax::ExprId e) {
+      folded_code(program, roles).parts(program[resolver].body), [&](syntax::ExprId e) {
         if (const auto* call = std::get_if<syntax::Invoke>(&program[e].node))
           return roles.resolvers.contains(call->target) &&
                  is_identity(program, roles, call->target);
@@ -71,7 +71,7 @@ std::optional<Plan::Keys> keys_of(const syntax::Program& program, MethodId impli
   const syntax::Implied kind = *syntax::implied_by(program[implied]);
   if (kind != syntax::Implied::keys && kind != syntax::Implied::elements) return std::nullopt;
   Plan::Keys keys{.may_be_null = kind == syntax::Implied::elements};
-  for (const syntax::ExprId e : syntax::reached_code(program, program[implied].body)) {
+  for (const syntax::ExprId e : syntax::CallGraph(program).code(program[implied].body)) {
     const auto* test = std::get_if<syntax::InstanceOf>(&program[e].node);
     const auto* key =
         test != nullptr ? std::get_if<syntax::ReadField>(&program[test->object].node) : nullptr;
@@ -87,7 +87,7 @@ Plan first_plan(const syntax::Program& program, syntax::Roles roles) {
     if (is_identity(program, roles, resolver)) roles.identities.insert(resolver);
   Plan plan;
   for (const syntax::ExprId assumption : program.assumptions)
-    plan.invariants.merge(methods_called_in(program, roles, assumption));
+    plan.invariants.merge(folded_code(program, roles).called_in(assumption));
   for (const MethodId m : syntax::implied_invariants(program)) {
     if (syntax::implied_by(program[m]) != syntax::Implied::sentinel) roles.skipped.insert(m);
     if (auto keys = keys_of(program, m)) plan.keys = std::move(keys);
@@ -107,6 +107,7 @@ class Attempts {
     for (int attempt = 0; attempt < kMostAttempts; ++attempt) {
       Plan plan = first_plan(program_, roles_);
       try {
+        refuse_tangled_loops(plan.recursions);
         complete_plan(program_, plan);
         if (plan.other_passes.empty() || !plan.recursions.empty()) return plan;
         break;

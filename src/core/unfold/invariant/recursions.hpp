@@ -13,16 +13,15 @@ std::vector<Recursion> recursions_of(const syntax::Program& program, const synta
 std::vector<Recursion> recursions_under(const syntax::Program& program, const syntax::Roles& roles,
                                         syntax::MethodId first);
 
-std::set<syntax::MethodId> methods_called_in(const syntax::Program& program,
-                                             const syntax::Roles& roles, syntax::ExprId whole);
+/// Throws a Misfit if a loop has the head of one around it, so that each would be a part of the other.
+void refuse_tangled_loops(const std::vector<Recursion>& all);
 
 /// Returns the methods that the entry may run beside its assumptions, itself included.
 std::set<syntax::MethodId> methods_of_entry(const syntax::Program& program,
                                             const syntax::Roles& roles);
 
-/// Returns the expression and all its parts that a folded evaluation may visit.
-std::vector<syntax::ExprId> parts_of(const syntax::Program& program, const syntax::Roles& roles,
-                                     syntax::ExprId whole);
+/// Returns the call graph of the code that a folded evaluation may visit. The roles must outlive it.
+syntax::CallGraph folded_code(const syntax::Program& program, const syntax::Roles& roles);
 
 /// Returns the argument if the expression calls one of `Roles::identities`, and else the expression.
 syntax::ExprId without_identity(const syntax::Program& program, const syntax::Roles& roles,

@@ -179,7 +179,7 @@ void Shapes::check_implied_walks() const {
       std::ranges::find_if(implied, [&](auto m) { return plan_.roles.skipped.contains(m); });
   if (walk == implied.end()) return;
   const syntax::Descent read =
-      syntax::descent_of(program_, syntax::named_invariants(program_), plan_.roles.foreign);
+      syntax::descent_of(program_, syntax::named_invariants(program_), plan_.roles);
   const bool is_same_start = plan_.root ? read.roots == std::set{*plan_.root} : read.roots.empty();
   if (!start_ || !is_same_start || read.links != plan_.links || read.end != plan_.roles.end)
     throw Misfit{"does not descend one tree from one field", program_[*walk].body,

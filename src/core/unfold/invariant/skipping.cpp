@@ -41,8 +41,6 @@ class Skips {
     Exprs arguments;
     Expr result, guard;
   };
-  /// A field by its slot and its name, which is all that a write says.
-  using Name = std::pair<syntax::FieldSlot, std::string>;
 
   /// Evaluates a level in which the skipped methods return anything, and equal calls the same.
   void see(std::optional<RecursionId> id) {
@@ -81,36 +79,32 @@ class Skips {
   }
 
   /// The fields that the folded invariant reads, and with `of_method` those that the user's code of the method reads.
-  std::set<Name> names_read(bool of_method) const {
-    std::set<Name> all;
-    const auto add = [&](const syntax::FieldOf& f) {
-      const std::string& name = syntax::field(program_, f.first, f.second).name;
-      all.emplace(f.second, name.substr(name.rfind('.') + 1));
-    };
+  [[nodiscard]] std::set<syntax::FieldOf> fields_read(bool of_method) const {
+    std::set<syntax::FieldOf> all;
     for (const auto& [owner, slot] : plan_.fields)
       if (const syntax::FieldOf f{syntax::ClassId(owner), syntax::FieldSlot(slot)};
           !syntax::field(program_, f.first, f.second).is_ghost &&
           (f.first != program_.statics || !plan_.roles.constants.contains(f.second)))
-        add(f);
+        all.insert(f);
     for (const MethodId m :
          of_method ? methods_of_entry(program_, plan_.roles) : std::set<MethodId>{})
-      for (const ExprId e : parts_of(program_, plan_.roles, program_[m].body))
+      for (const ExprId e : folded_code(program_, plan_.roles).parts(program_[m].body))
         if (const auto* read = std::get_if<syntax::ReadField>(&program_[e].node);
             read != nullptr && !plan_.roles.foreign.contains(m) &&
             (!read->of_class || !plan_.roles.initialized.contains(read->slot) ||
              plan_.roles.changing.contains(read->slot)))
-          add(syntax::field_of(program_, *read));
+          all.insert(syntax::field_of(program_, *read));
     return all;
   }
 
   /// A constructor writes a new object. Unsupported code of the user may do anything, which matters only if a valid input runs it.
   [[nodiscard]] bool has_effect(MethodId skipped, bool is_doomed) const {
-    const std::set<Name> of_invariant = names_read(false), of_all = names_read(true);
+    const std::set<syntax::FieldOf> of_invariant = fields_read(false), of_all = fields_read(true);
     std::set<MethodId> methods{skipped};
     for (std::size_t i = 0; program_[skipped].overridden && i < program_.methods.size(); ++i)
       if (program_.methods[i].selector == program_[skipped].selector) methods.emplace(i);
     for (const MethodId m : std::set(methods))
-      methods.merge(syntax::reached_methods(program_, program_[m].body));
+      methods.merge(syntax::CallGraph(program_).reached(program_[m].body));
     return std::ranges::any_of(methods, [&](MethodId m) {
       const bool is_own = !plan_.roles.foreign.contains(m);
       return std::ranges::any_of(syntax::subexpressions(program_, program_[m].body), [&](ExprId e) {
@@ -118,10 +112,10 @@ class Skips {
           return is_own && !is_doomed && e == program_[m].body;
         const auto* write = std::get_if<syntax::WriteField>(&program_[e].node);
         return write != nullptr &&
-               (program_[m].role != syntax::Method::Role::constructor ||
-                write->variable != "this") &&
+               (program_[m].role != syntax::Method::Role::constructor || write->of_class ||
+                write->object.index() != 0) &&
                !plan_.roles.after_initializers.contains(m) &&
-               (is_own ? of_all : of_invariant).contains({write->slot, write->field});
+               (is_own ? of_all : of_invariant).contains(syntax::field_of(program_, *write));
       });
     });
   }

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "summaries/invariant/balance.hpp"
 #include "summaries/invariant/induction.hpp"
 #include "summaries/learn/learner.hpp"
 #include "summaries/prefix.hpp"
@@ -88,8 +89,7 @@ const Dimensions& with_narrowed_keys(Subject& subject, const Dimensions& dimensi
     for (const syntax::FieldOf& key : plan.keys->fields)
       if (type.kind == syntax::Type::Kind::object &&
           syntax::is_subclass(subject.program, plan.keys->of, type.of) &&
-          dimensions.of(slot) ==
-              dimensions.of(slot_of_field(subject.plain_name(subject.logic.field(key)))))
+          dimensions.of(slot) == dimensions.of(slot_of_field(id_of(subject.logic.field(key)))))
         type.of = plan.keys->of;
   };
   for (Recursion& r : plan.recursions | std::views::drop(subject.passes)) {
@@ -141,9 +141,14 @@ class Prover {
     const bool needs_bound = bounded_.tests.size() < invariant_.measures.tests.size() ||
                              !holds_without_bound(invariant_.measures, attempt, solution.value());
     return TreeProof{summaries_of(subject_, predicates, atoms, solution.value()), needs_bound,
-                     std::ranges::any_of(subject_.task.plan.recursions,
-                                         [](const Recursion& r) { return !r.loop; }),
-                     invariant_.errors};
+                     depth_of(attempt.system), invariant_.errors};
+  }
+
+  [[nodiscard]] TreeProof::Depth depth_of(const System& system) const {
+    using enum TreeProof::Depth;
+    const syntax::Program& program = subject_.program;
+    if (!system.has_recursion || (!program.is_from_class_files() && !program.stack)) return none;
+    return system.descends && is_balanced(bounded_) ? shallow : deep;
   }
 
   Subject& subject_;
@@ -172,7 +177,10 @@ TreeProof proof_by_cases(TreeTask task, const Limits& limits, Costs& costs) {
     return trees::Prover(subject).proof();
   };
   TreeProof found = proof(false);
-  if (!task.null_arguments.empty()) found.needs_bound |= proof(true).needs_bound;
+  if (task.null_arguments.empty()) return found;
+  const TreeProof with_null = proof(true);
+  found.needs_bound |= with_null.needs_bound;
+  found.depth = std::max(found.depth, with_null.depth);
   return found;
 }
 

@@ -13,7 +13,9 @@ namespace heapsum::unfold::trees {
 Slot slot_of(syntax::MethodId m, syntax::LocalSlot local) {
   return fmt::format("{} {}", m.index(), local.index());
 }
-Slot slot_of_field(const std::string& name) { return "." + name; }
+Slot slot_of_field(const syntax::FieldOf& f) {
+  return fmt::format(".{} {}", f.first.index(), f.second.index());
+}
 Slot slot_of_result(syntax::MethodId m) { return fmt::format("{}", m.index()); }
 
 Slot slot_of_result(const Recursion& recursion, std::size_t number) {
@@ -22,7 +24,7 @@ Slot slot_of_result(const Recursion& recursion, std::size_t number) {
 }
 
 Dimensions::Dimensions(const Subject& subject) : subject_(subject) {
-  std::set<syntax::MethodId> all = subject.code_of(subject.program.assumptions).methods;
+  std::set<syntax::MethodId> all = subject.of_invariant.methods;
   all.insert(subject.code.methods.begin(), subject.code.methods.end());
   all.insert(subject.method);
   for (const syntax::MethodId m : all)
@@ -77,9 +79,10 @@ Slot Dimensions::source_of(syntax::ExprId e, syntax::MethodId in) {
   Slot source = parts.empty() ? Slot() : parts.back();
   if (const auto* variable = std::get_if<syntax::Variable>(&node))
     source = slot_of(in, variable->slot);
-  if (const auto* read = std::get_if<ReadField>(&node)) source = slot_of_field(read->field);
+  if (const auto* read = std::get_if<ReadField>(&node))
+    source = slot_of_field(field_of(program, *read));
   if (const auto* write = std::get_if<WriteField>(&node))
-    joined(slot_of_field(write->field), source);
+    joined(slot_of_field(field_of(program, *write)), source);
   if (const auto* assign = std::get_if<Assign>(&node)) joined(slot_of(in, assign->slot), source);
   if (const auto* let = std::get_if<Let>(&node)) joined(slot_of(in, let->slot), parts[0]);
   if (const auto* call = std::get_if<Invoke>(&node)) source = source_of_call(*call, parts);

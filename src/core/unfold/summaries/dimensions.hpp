@@ -14,7 +14,7 @@ namespace heapsum::unfold::trees {
 using Slot = std::string;
 
 Slot slot_of(syntax::MethodId m, syntax::LocalSlot local);
-Slot slot_of_field(const std::string& name);
+Slot slot_of_field(const syntax::FieldOf& f);
 Slot slot_of_result(syntax::MethodId m);
 /// The first result of a loop is its exit, which has no slot.
 Slot slot_of_result(const Recursion& recursion, std::size_t number);

@@ -58,7 +58,7 @@ bool cannot_fail(const Subject& s, MethodId m, syntax::ClassId made, unsigned de
   const Program& program = s.program;
   const Roles& roles = s.task.plan.roles;
   if (!roles.foreign.contains(m) || depth == kMostDepth) return false;
-  return std::ranges::all_of(parts_of(program, roles, program[m].body), [&](ExprId e) {
+  return std::ranges::all_of(folded_code(program, roles).parts(program[m].body), [&](ExprId e) {
     const Node& node = program[e].node;
     if (const auto* read = std::get_if<ReadField>(&node))
       return read->of_class || is_this(program, read->object);
@@ -149,20 +149,20 @@ Subject::Subject(TreeTask of, const Limits& limits, Costs& costs)
     if (std::ranges::none_of(all,
                              [&](const Recursion& known) { return is_same_recursion(known, r); }))
       all.push_back(std::move(r));
+  refuse_tangled_loops(all);
 }
 
 /// No cell keeps track of a ghost field. Without a fact, the proof only covers more inputs.
 void Subject::drop_facts_with_marks() {
   syntax::Roles& roles = task.plan.roles;
-  const std::set<std::string> written = code_of({program[program.entry].body}).writes;
+  const std::set<syntax::FieldOf> written = code_of({program[program.entry].body}).writes;
   std::set<MethodId> dropped;
   for (const MethodId m : roles.facts) {
     const Code reader = code_of({program[m].body});
     const auto is_written_mark = [&](ExprId e) {
-      const auto* read = std::get_if<syntax::ReadField>(&program[e].node);
-      if (read == nullptr || !written.contains(read->field)) return false;
-      const auto [owner, slot] = syntax::field_of(program, *read);
-      return syntax::field(program, owner, slot).is_ghost;
+      const std::optional<syntax::FieldOf> read = syntax::field_read_by(program, e);
+      return read && *read != syntax::kElements && written.contains(*read) &&
+             syntax::field(program, *read).is_ghost;
     };
     if (!reader.writes.empty() || std::ranges::any_of(reader.parts, is_written_mark))
       dropped.insert(m);
@@ -217,7 +217,7 @@ void Subject::find_tree() {
 }
 
 void Subject::find_own_fields() {
-  const Code of_invariant = code_of(program.assumptions);
+  of_invariant = code_of(program.assumptions);
   std::vector<syntax::ClassId> holders;
   if (program.has_this()) holders.push_back(program.entry_owner);
   if (program.statics) holders.push_back(*program.statics);
@@ -229,7 +229,7 @@ void Subject::find_own_fields() {
         continue;
       const Field& f = logic.field(of, syntax::FieldSlot(i));
       if (&f == root || &f == logic.field_of(logic.end) ||
-          !(code.reads.contains(plain_name(f)) || of_invariant.reads.contains(plain_name(f))))
+          !(code.reads.contains(id_of(f)) || of_invariant.reads.contains(id_of(f))))
         continue;
       own.push_back({&f, logic.fresh(f.type)});
       // The tests of the invariant are derived under this fact, and later applied to what the method has stored.
@@ -238,14 +238,11 @@ void Subject::find_own_fields() {
 }
 
 Code Subject::code_of(const std::vector<ExprId>& bodies) const {
-  const syntax::Roles& roles = task.plan.roles;
+  const syntax::CallGraph graph = folded_code(program, task.plan.roles);
   Code found;
-  for (std::vector<ExprId> open = bodies; !open.empty();) {
-    const ExprId body = open.back();
-    open.pop_back();
-    for (const ExprId e : parts_of(program, roles, body)) found.parts.insert(e);
-    for (const MethodId m : methods_called_in(program, roles, body))
-      if (found.methods.insert(m).second) open.push_back(program[m].body);
+  for (const ExprId body : bodies) {
+    found.parts.insert_range(graph.code(body));
+    found.methods.merge(graph.reached(body));
   }
   syntax::FieldUse use = syntax::field_use(program, {found.parts.begin(), found.parts.end()});
   found.reads = std::move(use.reads);
@@ -276,11 +273,6 @@ std::optional<std::size_t> Subject::link_number(const Field& f) const {
 std::optional<std::size_t> Subject::own_number(const Field& f) const {
   const auto at = std::ranges::find(own, &f, &Own::field);
   return at == own.end() ? std::nullopt : std::optional(static_cast<std::size_t>(at - own.begin()));
-}
-
-std::string Subject::plain_name(const Field& f) const {
-  const std::string& name = syntax::field(program, f.owner, f.slot).name;
-  return f.owner == program.statics ? name.substr(name.rfind('.') + 1) : name;
 }
 
 std::vector<syntax::ClassId> Subject::changing_classes() const {

@@ -11,11 +11,13 @@ namespace heapsum::unfold::trees {
 /// These end the attempt with an `Unproved`.
 [[noreturn]] void refuse(std::string reason, std::optional<syntax::ExprId> where = {});
 
+inline syntax::FieldOf id_of(const Field& f) { return {f.owner, f.slot}; }
+
 /// The code that a method or a loop may run, with all that it calls.
 struct Code {
   std::set<syntax::ExprId> parts{};
   std::set<syntax::MethodId> methods{};
-  std::set<std::string> reads{}, writes{};  // fields, by name
+  std::set<syntax::FieldOf> reads{}, writes{};
 };
 
 class Subject {
@@ -35,14 +37,10 @@ class Subject {
     return is(e, logic.self) || is(e, logic.statics);
   }
   [[nodiscard]] std::optional<std::size_t> link_number(const Field& f) const;
-  /// Returns the name that `Code` has for the field.
-  [[nodiscard]] std::string plain_name(const Field& f) const;
   [[nodiscard]] std::string shown_name(const Field& f) const {
     return task.names.field(f.owner, f.slot);
   }
-  [[nodiscard]] bool is_written(const Field& f) const {
-    return code.writes.contains(plain_name(f));
-  }
+  [[nodiscard]] bool is_written(const Field& f) const { return code.writes.contains(id_of(f)); }
   [[nodiscard]] Code code_of(const std::vector<syntax::ExprId>& bodies) const;
 
   /// States what each value of the type satisfies. An object that is no node is of the input, or is a box.
@@ -70,7 +68,7 @@ class Subject {
   Facts facts;
   const bool keeps;
   syntax::MethodId method{};
-  Code code{};
+  Code code{}, of_invariant{};
   Exprs arguments{};  // with the receiver
   syntax::ClassId node{};
   const Field* root = nullptr;

@@ -86,6 +86,7 @@ struct World {
   bool serves_contracts = false;   // as in Start
   bool compares_versions = false;  // as in Wish
 
+  [[nodiscard]] const std::set<const classfile::Method*>& reached() const { return reached_; }
   [[nodiscard]] bool serves_inputs() const { return part.is_symbolic() || fields.passes_over(); }
   /// What is lowered will not be used: there is no more time, or the input has too many classes.
   [[nodiscard]] bool is_late() const { return budget.is_expired() || inputs.has_ended_lowering(); }

@@ -28,8 +28,8 @@ AnyLength for_any_length(task::Task task, task::Work most) {
   const explore::Result result =
       explore::explore(desk.machine(), *desk.frontier(), desk.start(), desk.budget(), hooks);
   AnyLength found{.work = task::kWorkOfSetup + desk.work(result.steps)};
-  if (task::gaps_of_search(task, result).empty()) found.shown = std::move(shown);
-  return found;
+  if (!task::gaps_of_search(task, result).empty()) return found;
+  return {std::move(shown), found.work, result.complete()};
 }
 
 }  // namespace heapsum::check

@@ -9,6 +9,8 @@ namespace heapsum::check {
 struct AnyLength {
   BeyondBounds shown{};  // nothing where a path was cut, or something else was left out
   task::Work work = 0;
+  /// Paths, if nothing was left out. A search within bounds that has as many has seen each of them.
+  std::optional<std::uint64_t> complete{};
 };
 
 /// Explores the task again with free lengths (semantics::Bounds), until it is seen to be of no use.

@@ -7,9 +7,8 @@
 #include <heapsum/naming/named_places.hpp>
 #include <heapsum/projects/targets.hpp>
 #include <heapsum/prover/prove.hpp>
+#include <heapsum/syntax/loops.hpp>
 #include <heapsum/task/clauses.hpp>
-
-#include "recursion.hpp"
 
 namespace heapsum::check {
 
@@ -47,11 +46,12 @@ ProofWork work_of_induction(const task::Task& task, Effort effort) {
 
 void leave_time_for_induction(const syntax::Program& program, explore::Budget& budget) {
   constexpr int kPart = 5;
-  const auto is_loop = [](const syntax::Expr& e) {
-    const auto* way = std::get_if<syntax::Goto>(&e.node);
-    return std::holds_alternative<syntax::While>(e.node) || (way != nullptr && way->back);
+  if (!budget.deadline) return;
+  const syntax::CallGraph code(program);
+  const auto has_loop = [&](const syntax::Method& m) {
+    return !syntax::loops_in(program, code, m.body).empty();
   };
-  if (!budget.deadline || !(std::ranges::any_of(program.exprs, is_loop) || recurses(program)))
+  if (std::ranges::none_of(program.methods, has_loop) && !code.leads_to_recursion(program.entry))
     return;
   const task::Clock::duration left = *budget.deadline - task::Clock::now();
   if (left.count() > 0) *budget.deadline -= left / kPart;

@@ -44,6 +44,28 @@ void include_subclasses(const programs::Targets& targets, std::vector<verdict::T
   }
 }
 
+void add_grounds_of_keeps(const programs::TargetList& targets, const Settings& settings,
+                          report::CheckFindings& found) {
+  if (std::ranges::none_of(found.methods,
+                           [](const report::MethodCheck& m) { return m.options.keeps_invariants; }))
+    return;
+  if (settings.is_selection ||
+      (settings.accepted.sharing &&
+       std::ranges::any_of(found.methods, &report::MethodCheck::breaks_separation)))
+    found.grounds.trusted.insert(
+        {"separate-objects", "no invariant of a further object reads what a method writes"});
+  if (settings.is_selection) return;
+  std::set<std::string> helpers(std::from_range, targets.helpers);
+  if (targets.java) {
+    std::set<std::string> files;
+    for (const programs::Entry& m : targets.methods) files.emplace(classfile::top_level(m.owner));
+    for (const std::string& file : files)
+      helpers.merge(targets.project->subject(file)->helpers_of_invariants());
+  }
+  for (const std::string& helper : helpers)
+    found.grounds.unchecked.insert({helper, "only the invariant calls it"});
+}
+
 report::Grounds grounds_of(const programs::Targets& targets, const programs::Project* project,
                            const std::vector<report::MethodCheck>& methods) {
   report::Grounds grounds;
@@ -59,9 +81,6 @@ report::Grounds grounds_of(const programs::Targets& targets, const programs::Pro
       grounds.proved.insert({fact.of, fact.predicate, fact.condition});
     // A counterexample that was replayed rests on nothing.
     if (methods[n].gate() == report::Verdict::violation) continue;
-    if (methods[n].options.keeps_invariants)
-      grounds.trusted.insert(
-          {"separate-objects", "no invariant of a further object reads what a method writes"});
     for (const programs::TrustedByContract& fact : targets.methods[n].contracts.trusted)
       if (!is_proved(fact.proved_by, methods)) grounds.trusted.insert({fact.name, fact.sentence});
     for (const auto& [what, subjects] : java.grounds.trusted)

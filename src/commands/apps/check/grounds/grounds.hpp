@@ -2,6 +2,7 @@
 // Collects the grounds of a run's verdict from its targets.
 #pragma once
 
+#include <heapsum/apps/check/check.hpp>
 #include <heapsum/findings/check.hpp>
 #include <heapsum/projects/project.hpp>
 #include <heapsum/verdict/table.hpp>
@@ -14,5 +15,9 @@ void include_subclasses(const programs::Targets& targets, std::vector<verdict::T
 /// `methods` has the result of each of the targets' methods, in their order.
 report::Grounds grounds_of(const programs::Targets& targets, const programs::Project* project,
                            const std::vector<report::MethodCheck>& methods);
+
+/// Adds the trust in separate objects where it is needed, and the helpers of the invariants, which are no entries.
+void add_grounds_of_keeps(const programs::TargetList& targets, const Settings& settings,
+                          report::CheckFindings& found);
 
 }  // namespace heapsum::check

@@ -10,7 +10,10 @@
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/naming/named_places.hpp>
 #include <heapsum/projects/targets.hpp>
+#include <heapsum/syntax/keeping.hpp>
 #include <heapsum/task/clauses.hpp>
+
+#include "keeping/ownership/ownership.hpp"
 
 namespace heapsum::check {
 
@@ -20,6 +23,15 @@ using semantics::OutcomeKind;
 
 constexpr std::chrono::seconds kForSample{2};
 
+/// The verdict of --keeps may say nothing of objects that share a part.
+std::vector<task::Sample> separate_samples(const task::Task& task, const Beyond& beyond) {
+  std::vector<task::Sample> all = task::samples_of(task, {*beyond.opinion_on, beyond.accepted});
+  if (!beyond.assumes_separation || !syntax::keeps_invariants(task.program())) return all;
+  if (const Ownership ownership(task); ownership.has_parts())
+    std::erase_if(all, [&](const task::Sample& s) { return !ownership.is_separate(s.input); });
+  return all;
+}
+
 class Opinion {
  public:
   Opinion(const task::Task& task, const Java& java, const Beyond& beyond)
@@ -28,7 +40,7 @@ class Opinion {
         names_(*java_of(task.target)),
         java_(java),
         beyond_(beyond),
-        samples_(task::samples_of(task, {*beyond.opinion_on, beyond.accepted})),
+        samples_(separate_samples(task, beyond)),
         places_(program_, java_of(task.target), java.libraries) {}
 
   std::optional<report::Defect> first_failure(task::Reporter& reporter) {

@@ -221,7 +221,7 @@ std::optional<Breakage> breakage_of(report::NamedPlaces& places, const semantics
 
 bool needs_inner_fields(const syntax::Program& program, const semantics::InputHeap& input,
                         std::uint64_t most_steps) {
-  std::set<std::string> outer;
+  std::set<syntax::FieldOf> outer;
   for (const ExprId assertion : program.keeping.assertions)
     outer.merge(syntax::field_use(program, syntax::subexpressions(program, assertion)).reads);
   bool needs = false;
@@ -234,7 +234,7 @@ bool needs_inner_fields(const syntax::Program& program, const semantics::InputHe
     const auto& e = std::get<syntax::ReadField>(program[read->at].node);
     const auto* call = std::get_if<semantics::PopTo>(c.kont.newest_where(
         [](const semantics::Frame& k) { return std::holds_alternative<semantics::PopTo>(k); }));
-    needs |= !outer.contains(e.field) && call != nullptr &&
+    needs |= !outer.contains(syntax::field_of(program, e)) && call != nullptr &&
              program[call->callee].role != syntax::Method::Role::wrapper &&
              !syntax::field(program, program.entry_owner, e.slot).is_ghost;
   };

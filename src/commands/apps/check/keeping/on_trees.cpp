@@ -8,7 +8,7 @@
 #include <heapsum/report/describe.hpp>
 #include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/keeping.hpp>
-#include <heapsum/syntax/reach.hpp>
+#include <heapsum/syntax/loops.hpp>
 #include <heapsum/task/clauses.hpp>
 #include <heapsum/task/folding.hpp>
 #include <heapsum/unfold/any_size.hpp>
@@ -39,7 +39,7 @@ std::optional<unfold::TreeTask> with_known_failures(const syntax::Program& progr
       return std::nullopt;
     unfold::Refusal& refusal =
         task.refusals.try_emplace(at, is_of_null ? on_null_argument : on_any_input).first->second;
-    if (d.kept.refusal == kOnlyWhenEmpty && !is_of_null) refusal = on_empty_input;
+    if (d.kept.is_emptiness_open && !is_of_null) refusal = on_empty_input;
     for (const std::size_t i : is_of_null ? d.cause->null_arguments : std::vector<std::size_t>{})
       task.null_arguments.insert(i + 1);
   }
@@ -47,18 +47,12 @@ std::optional<unfold::TreeTask> with_known_failures(const syntax::Program& progr
 }
 
 bool walks_links(const syntax::Program& program) {
+  const syntax::CallGraph code(program);
   return std::ranges::any_of(program.assumptions, [&](syntax::ExprId assumption) {
-    return std::ranges::any_of(
-        syntax::reached_methods(program, assumption), [&](syntax::MethodId m) {
-          const std::vector<syntax::ExprId> code = syntax::subexpressions(program, program[m].body);
-          return !program[m].is_library &&
-                 (syntax::reached_methods(program, program[m].body).contains(m) ||
-                  std::ranges::any_of(code, [&](syntax::ExprId e) {
-                    const auto* jump = std::get_if<syntax::Goto>(&program[e].node);
-                    return std::holds_alternative<syntax::While>(program[e].node) ||
-                           (jump != nullptr && jump->back);
-                  }));
-        });
+    return std::ranges::any_of(code.reached(assumption), [&](syntax::MethodId m) {
+      return !program[m].is_library &&
+             (code.is_recursive(m) || !syntax::loops_in(program, code, program[m].body).empty());
+    });
   });
 }
 
@@ -106,9 +100,11 @@ report::Induction described(const unfold::TreeProof& proof, const programs::Targ
   if (proof.needs_bound)
     shown.trusted.insert({"bounded-trees", fmt::format("no tree ever has more than 2^{} nodes",
                                                        unfold::kBitsOfNodes)});
-  if (proof.has_recursion && (program.is_from_class_files() || program.stack))
+  if (!program.is_from_class_files() && !program.stack) return shown;
+  shown.is_depth_open = proof.depth == unfold::TreeProof::Depth::deep;
+  if (proof.depth == unfold::TreeProof::Depth::shallow)
     shown.trusted.insert(
-        {"shallow-recursion", "recursion over a finite structure does not overflow the stack"});
+        {"shallow-recursion", "a recursion over a balanced tree does not overflow the stack"});
   return shown;
 }
 
@@ -143,6 +139,12 @@ void add_first_refusals(const task::Task& task, const Java& java, Beyond beyond,
         std::ranges::count(checked.table.confirmed(), failure.expression,
                            &verdict::Confirmed::expression) == 0)
       checked.table.add(failure);
+}
+
+verdict::Premise premise_of_depth(const task::BoundKinds& accepted) {
+  const std::string why = "its recursion may grow with each node, and overflow the stack";
+  if (accepted.rounds) return verdict::Premise::within_bounds(why);
+  return {.sentence = why + "; --accept unwind accepts that"};
 }
 
 std::optional<verdict::Proved> proof_on_trees(const task::Task& task,

@@ -16,6 +16,9 @@ namespace heapsum::check {
 void add_first_refusals(const task::Task& task, const Java& java, Beyond beyond,
                         task::Reporter& reporter, CheckedMethod& checked);
 
+/// Returns what remains of a proof whose depth is open.
+verdict::Premise premise_of_depth(const task::BoundKinds& accepted);
+
 /// Returns nothing if the method assumes no recursive invariant, or if the search has found a failure that is no throw.
 std::optional<verdict::Proved> proof_on_trees(const task::Task& task,
                                               const verdict::Table& searched);

@@ -32,8 +32,9 @@ syntax::Program without(const std::set<syntax::MethodId>& methods, syntax::Progr
 
 /// The invariant is false once it has come to a doomed method, so that may end it. It would else run its other passes on cycles.
 syntax::Program with_early_ends(syntax::Program program, const unfold::Plan& plan) {
+  const syntax::Program alone = without(plan.invariants, program);
   const std::set<syntax::MethodId> of_method =
-      syntax::reached_methods(without(plan.invariants, program), program[program.entry].body);
+      syntax::CallGraph(alone).reached(program[program.entry].body);
   for (const syntax::MethodId m : plan.roles.doomed) {
     if (of_method.contains(m) || program[m].kind == syntax::Method::Kind::abstract) continue;
     const syntax::ExprId body = program[m].body, no(program.exprs.size());
@@ -155,14 +156,17 @@ class SmallSearches {
 
   [[nodiscard]] bool reads_arrays() const {
     const syntax::Program& program = target_.program;
+    const syntax::CallGraph code(program);
+    const auto is_of_array = [&](const syntax::FieldOf& f) {
+      return f == syntax::kElements || is_array(program, f.first);
+    };
     return std::ranges::any_of(plan_.other_passes, [&](syntax::MethodId pass) {
-      std::set<syntax::MethodId> methods = syntax::reached_methods(program, program[pass].body);
+      std::set<syntax::MethodId> methods = code.reached(program[pass].body);
       methods.insert(pass);
       return std::ranges::any_of(methods, [&](syntax::MethodId m) {
-        const syntax::FieldUse use =
-            syntax::field_use(program, syntax::subexpressions(program, program[m].body));
         return !plan_.roles.foreign.contains(m) &&
-               (use.reads.contains("[]") || use.reads.contains("length"));
+               std::ranges::any_of(syntax::field_use(program, code.parts(program[m].body)).reads,
+                                   is_of_array);
       });
     });
   }
@@ -203,7 +207,7 @@ std::vector<std::string> statics_of_doomed(const task::Task& task) {
     return {};
   const auto statics_read = [](const syntax::Program& program) {
     std::set<syntax::FieldSlot> all;
-    for (const syntax::ExprId e : syntax::reached_code(program, program[program.entry].body))
+    for (const syntax::ExprId e : syntax::CallGraph(program).code(program[program.entry].body))
       if (const auto* read = std::get_if<syntax::ReadField>(&program[e].node);
           read != nullptr && read->of_class)
         all.insert(read->slot);
@@ -229,7 +233,8 @@ std::set<syntax::ExprId> code_for_other_passes(const task::Task& task, const Jav
   const syntax::Program& program = task.program();
   const auto is_deferred = [&](syntax::ExprId e) { return deferred_in(task.target).contains(e); };
   if (std::ranges::none_of(task.unfolded->plan->other_passes, [&](syntax::MethodId pass) {
-        return std::ranges::any_of(syntax::reached_code(program, program[pass].body), is_deferred);
+        return std::ranges::any_of(syntax::CallGraph(program).code(program[pass].body),
+                                   is_deferred);
       }))
     return {};
   CheckedMethod unused;

@@ -8,11 +8,11 @@
 
 #include <heapsum/blame/cause.hpp>
 #include <heapsum/explore/concrete.hpp>
-#include <heapsum/lower/origin.hpp>
 #include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/syntax/children.hpp>
-#include <heapsum/syntax/keeping.hpp>
-#include <heapsum/syntax/reach.hpp>
+#include <heapsum/syntax/loops.hpp>
+
+#include "emptiness.hpp"
 
 namespace heapsum::check {
 namespace {
@@ -25,8 +25,10 @@ using syntax::Program;
 /// The branches of one method, and the variables that hold something of the entry's arguments.
 class MethodTests {
  public:
-  MethodTests(const Program& program, syntax::MethodId m, std::set<LocalSlot> from_arguments)
+  MethodTests(const Program& program, const syntax::Roles& roles, syntax::MethodId m,
+              std::set<LocalSlot> from_arguments)
       : program_(program),
+        roles_(roles),
         code_(syntax::subexpressions(program, program[m].body)),
         from_arguments_(std::move(from_arguments)) {
     for (const ExprId e : code_)
@@ -59,15 +61,31 @@ class MethodTests {
     return all;
   }
 
+  /// Adds the values of the variables that the expressions read. Returns whether a parameter is among those.
+  bool add_sources(std::vector<ExprId>& values, std::size_t parameters) const {
+    std::set<LocalSlot> read;
+    for (std::size_t next = 0; next < values.size(); ++next)
+      for (const ExprId e : syntax::subexpressions(program_, values[next])) {
+        const auto* variable = std::get_if<syntax::Variable>(&program_[e].node);
+        if (variable == nullptr || is_class_name(e)) continue;
+        if (const auto value = program_.temporaries.contains(variable->name) ? value_of_temporary(e)
+                                                                             : std::nullopt)
+          values.push_back(*value);
+        else if (read.insert(variable->slot).second)
+          for (const ExprId store : code_)
+            if (const auto stored = stored_by(store); stored && stored->first == variable->slot)
+              values.push_back(stored->second);
+      }
+    return std::ranges::any_of(
+        read, [&](LocalSlot s) { return s.index() >= 1 && s.index() <= parameters; });
+  }
+
   /// Returns the variable of which the expression is a plain copy, if the method assigns that nowhere.
   [[nodiscard]] std::optional<LocalSlot> copied_by(ExprId e) const {
     const syntax::Node& node = program_[e].node;
     if (const auto* cast = std::get_if<syntax::Cast>(&node)) return copied_by(cast->object);
-    if (const auto* call = std::get_if<syntax::Invoke>(&node))
-      return call->of_class && call->arguments.size() == 1 &&
-                     lower::is_in_model(program_, program_[call->target].body)
-                 ? copied_by(call->arguments[0])
-                 : std::nullopt;
+    if (const ExprId passed = syntax::without_passing(program_, roles_, e); passed != e)
+      return copied_by(passed);
     const auto* variable = std::get_if<syntax::Variable>(&node);
     if (variable == nullptr) return std::nullopt;
     if (const auto value =
@@ -92,7 +110,7 @@ class MethodTests {
     for (ExprId e = at; parents_.contains(e); e = parents_.at(e)) {
       const syntax::Node& parent = program_[parents_.at(e)].node;
       if (const auto* blocks = std::get_if<syntax::Blocks>(&parent))
-        return tests_of_block(*blocks, e);
+        return tests_of_block(parents_.at(e), *blocks, e);
       const bool is_branch = std::holds_alternative<syntax::If>(parent) ||
                              std::holds_alternative<syntax::And>(parent) ||
                              std::holds_alternative<syntax::Or>(parent);
@@ -153,8 +171,11 @@ class MethodTests {
 
   /// Bytecode has a block for each operand of `&&`, and those of one statement share their line. A throw behind a loop follows all
   /// tests of the loop, as where a search has found nothing.
-  [[nodiscard]] std::vector<ExprId> tests_of_block(const syntax::Blocks& all, ExprId body) const {
+  [[nodiscard]] std::vector<ExprId> tests_of_block(ExprId owner, const syntax::Blocks& all,
+                                                   ExprId body) const {
     const std::vector<Edge> edges = edges_of(all);
+    const std::vector<syntax::Loop> loops =
+        syntax::loops_in(program_, syntax::CallGraph(program_), owner);
     std::vector<ExprId> tests;
     std::vector<std::size_t> blocks{static_cast<std::size_t>(
         std::ranges::find(all.blocks, body, &syntax::Block::body) - all.blocks.begin())};
@@ -180,10 +201,13 @@ class MethodTests {
       for (const Edge& edge : edges) {
         if (edge.to != block) continue;
         if (is_first || (edge.test && is_of_same_statement(*edge.test))) add(edge);
-        for (const Edge& inner : edges)
-          if (edge.from >= edge.to && inner.test && inner.from >= edge.to &&
-              inner.from <= edge.from && std::ranges::count(tests, *inner.test) == 0)
-            tests.push_back(*inner.test);
+        for (const syntax::Loop& loop : loops)
+          if (loop.head == syntax::Label{owner, static_cast<std::uint32_t>(block)} &&
+              loop.blocks.contains(static_cast<std::uint32_t>(edge.from)))
+            for (const Edge& inner : edges)
+              if (inner.test && loop.code.contains(*inner.test) &&
+                  !std::ranges::contains(tests, *inner.test))
+                tests.push_back(*inner.test);
       }
     };
     for (std::size_t known = 0; std::exchange(known, blocks.size()) != blocks.size();)
@@ -192,73 +216,11 @@ class MethodTests {
   }
 
   const Program& program_;
+  const syntax::Roles& roles_;
   std::vector<ExprId> code_;
   std::map<ExprId, ExprId> parents_;
   std::set<LocalSlot> from_arguments_;
 };
-
-/// The tests compare with null, and numbers with 0 or -1, as those for an empty structure do.
-bool may_test_emptiness(const Program& program, const std::vector<ExprId>& code) {
-  const auto is_small = [&](ExprId e, std::int64_t most) {
-    const auto* number = std::get_if<syntax::Integer>(&program[e].node);
-    return number != nullptr && number->value >= -1 && number->value <= most;
-  };
-  return std::ranges::all_of(code, [&](ExprId e) {
-    const syntax::Node& node = program[e].node;
-    if (const auto* order = std::get_if<syntax::Compare>(&node))
-      return is_small(order->right, 0) || is_small(order->left, 0) ||
-             (is_small(order->right, 1) && (order->op == syntax::CompareOp::less ||
-                                            order->op == syntax::CompareOp::greater_equal));
-    const auto* equal = std::get_if<syntax::Equal>(&node);
-    if (equal == nullptr) return !std::holds_alternative<syntax::Arithmetic>(node);
-    return !program[equal->left].type.is_number() || is_small(equal->right, 0) ||
-           is_small(equal->left, 0);
-  });
-}
-
-/// Returns whether the receiver is valid without any node. Otherwise an empty structure has sentinels.
-bool is_valid_without_nodes(const Program& program, InputHeap input) {
-  if (!program.has_this()) return true;
-  InputHeap::Object& receiver = input.objects[0];
-  for (std::size_t i = 0; i < receiver.fields.size(); ++i) {
-    const syntax::Type type = program[receiver.of].fields[i].type.resolved;
-    if (type.is_number() ||
-        (type.kind == syntax::Type::Kind::object && syntax::is_linked_class(program, type.of)))
-      receiver.fields[i] = semantics::default_input(type);
-  }
-  return is_valid_input(program, input);
-}
-
-bool are_all_empty(const Program& program, const std::vector<ExprId>& tests, const AllInputs& all) {
-  std::vector<ExprId> code;
-  for (const ExprId test : tests)
-    std::ranges::copy(syntax::reached_code(program, test), std::back_inserter(code));
-  std::set<std::string> of_invariant;
-  for (const ExprId assertion : program.keeping.assertions)
-    of_invariant.merge(syntax::field_use(program, syntax::reached_code(program, assertion)).reads);
-  const std::set<std::string> read = syntax::field_use(program, code).reads;
-  const auto is_read = [&](const std::string& name) { return read.contains(name); };
-  const auto inputs =
-      std::ranges::any_of(of_invariant, is_read) && may_test_emptiness(program, code)
-          ? all()
-          : std::nullopt;
-  if (!inputs || inputs->empty()) return false;
-  constexpr std::size_t kMostSentinels = 2;
-  const std::size_t nodes = nodes_in(program, inputs->front());
-  if (nodes > 0 && (nodes > kMostSentinels || is_valid_without_nodes(program, inputs->front())))
-    return false;
-  const auto counts_nothing = [&](const InputHeap::Object& object) {
-    for (std::size_t i = 0; i < object.fields.size(); ++i)
-      if (const auto* number = std::get_if<std::int64_t>(&object.fields[i]);
-          number != nullptr && *number > 0 &&
-          is_read(syntax::field_name(program, object.of, syntax::FieldSlot(i))))
-        return false;
-    return true;
-  };
-  return std::ranges::all_of(*inputs, [&](const InputHeap& input) {
-    return nodes_in(program, input) == nodes && std::ranges::all_of(input.objects, counts_nothing);
-  });
-}
 
 using Stack = std::vector<explore::Active>;
 
@@ -284,30 +246,50 @@ Stack stack_at_dereference(const Program& program, const InputHeap& input,
              : Stack{};
 }
 
-std::string reason_of(const Program& program, const Stack& stack, const AllInputs& all) {
-  if (stack.empty()) return {};
+struct Guard {
+  bool reads_argument = false;
+  std::set<syntax::FieldOf> fields{};
+};
+
+/// A helper may only throw, so the test is that of the innermost method which has one.
+Guard guard_of(const Program& program, const syntax::Roles& roles, const Stack& stack) {
+  Guard guard;
+  if (stack.empty()) return guard;
   std::set<LocalSlot> from_arguments;
   for (std::size_t i = 1; i <= program[stack.back().in].parameters.size(); ++i)
     from_arguments.emplace(i);
-  // A helper may only throw, so the test is that of the innermost method which has one.
-  std::vector<ExprId> tests;
-  bool reads_argument = false;
+  const syntax::CallGraph code = syntax::written_code(program, roles);
+  std::set<syntax::FieldOf> passed;  // what the arguments of the current method depend on
   for (const explore::Active& active : stack | std::views::reverse) {
-    const MethodTests method(program, active.in, from_arguments);
-    if (std::vector<ExprId> own = method.tests_before(active.at); !own.empty()) {
-      reads_argument = std::ranges::any_of(own, [&](ExprId e) { return method.reads_argument(e); });
-      tests = std::move(own);
-    }
+    const MethodTests method(program, roles, active.in, from_arguments);
+    const auto fields_behind = [&](std::vector<ExprId> values) {
+      std::set<syntax::FieldOf> all;
+      if (method.add_sources(values, program[active.in].parameters.size())) all = passed;
+      for (const ExprId value : values) all.merge(code.effects(value).reads);
+      return all;
+    };
+    if (const std::vector<ExprId> own = method.tests_before(active.at); !own.empty())
+      guard = {std::ranges::any_of(own, [&](ExprId e) { return method.reads_argument(e); }),
+               fields_behind(own)};
     from_arguments = method.passed_by(active.at);
+    if (const auto* call = std::get_if<syntax::Invoke>(&program[active.at].node))
+      passed = fields_behind(call->arguments);
   }
-  if (reads_argument) return "its test reads an argument";
-  return are_all_empty(program, tests, all) ? kOnlyWhenEmpty : "";
+  return guard;
+}
+
+std::string sentence_of(callers::Refused what) {
+  using enum callers::Refused;
+  return what == argument ? "its test reads an argument"
+         : what == empty_structure
+             ? kOnlyWhenEmpty
+             : "it occurs on a new object, and its test reads only flags and enums";
 }
 
 /// Some method on the way to the throw has another call, apart from its own.
 bool has_other_callers(const Program& program, const Stack& stack) {
   std::set<syntax::MethodId> methods =
-      syntax::reached_methods(program, program[stack.back().in].body);
+      syntax::CallGraph(program).reached(program[stack.back().in].body);
   methods.insert(stack.back().in);
   std::map<syntax::MethodId, std::size_t> calls{{stack.back().in, 1}};
   for (const syntax::MethodId caller : methods)
@@ -320,23 +302,36 @@ bool has_other_callers(const Program& program, const Stack& stack) {
 
 }  // namespace
 
-Refusal refusal_in(const Program& program, const InputHeap& input, std::uint64_t most_steps,
-                   const AllInputs& all) {
+Refusal refusal_in(const task::Task& task, const syntax::Roles& roles, ExprId at,
+                   const InputHeap& input, std::uint64_t most_steps, const AllInputs& all) {
+  const Program& program = task.program();
   const Stack stack = stack_at_throw(program, input, most_steps);
-  const std::string reason = reason_of(program, stack, all);
-  if (reason.empty() || !has_other_callers(program, stack)) return {reason};
-  const auto inputs = all();
-  const auto is_refused = [&](const InputHeap& other) {
-    return !reason_of(program, stack_at_throw(program, other, most_steps), all).empty();
+  if (stack.empty()) return {};
+  const auto tests_argument = [&](const InputHeap& one) {
+    return guard_of(program, roles, stack_at_throw(program, one, most_steps)).reads_argument;
   };
-  return inputs && std::ranges::all_of(*inputs, is_refused) ? Refusal{reason, true} : Refusal{};
+  Guard guard = guard_of(program, roles, stack);
+  if (guard.reads_argument) {
+    const std::string reason =
+        sentence_of(*callers::refusal_of(callers::ThrowInValidState{.tests_argument = true}));
+    if (!has_other_callers(program, stack)) return {reason};
+    const auto inputs = all();
+    if (!inputs) return {};
+    const auto other = std::ranges::find_if_not(*inputs, tests_argument);
+    if (other == inputs->end()) return {reason, true};
+    guard = guard_of(program, roles, stack_at_throw(program, *other, most_steps));
+  }
+  if (roles.foreign.contains(stack.front().in)) return {};
+  Emptiness found =
+      emptiness_at(task, roles, {at, stack.back().in, std::move(guard.fields), tests_argument});
+  const auto ground = callers::refusal_of(found.facts);
+  return {ground ? sentence_of(*ground) : "", found.has_other_excuse, ground && found.is_open,
+          std::move(found.other_input), std::move(found.deferred)};
 }
 
-bool dereferences_null_element(const Program& program, const InputHeap& input,
-                               std::uint64_t most_steps) {
-  // The contract of `equals` wants false for null.
-  if (program.entry_called == "equals" && program[program.entry].parameters.size() == 1)
-    return false;
+bool dereferences_null_element(const Program& program, const syntax::Roles& roles,
+                               const InputHeap& input, std::uint64_t most_steps) {
+  if (roles.is_entry_equality) return false;
   const Stack stack = stack_at_dereference(program, input, most_steps);
   std::optional<LocalSlot> slot;
   for (const explore::Active& active : stack) {
@@ -348,13 +343,13 @@ bool dereferences_null_element(const Program& program, const InputHeap& input,
     if ((call == nullptr && !std::holds_alternative<syntax::ReadField>(node)) ||
         place >= operands.size())
       return false;
-    slot = MethodTests(program, active.in, {}).copied_by(operands[place]);
+    slot = MethodTests(program, roles, active.in, {}).copied_by(operands[place]);
     if (!slot) return false;
   }
   const std::vector<syntax::Parameter>& parameters = program[program.entry].parameters;
   if (!slot || slot->index() == 0 || slot->index() > parameters.size()) return false;
-  const std::string& type = parameters[slot->index() - 1].type.name;
-  return (type == "Object" || type == "Comparable") &&
+  const syntax::Type type = parameters[slot->index() - 1].type.resolved;
+  return type.kind == syntax::Type::Kind::object && roles.element_types.contains(type.of) &&
          std::holds_alternative<semantics::NullValue>(input.arguments[slot->index() - 1]);
 }
 

@@ -5,10 +5,12 @@
 #include <cstddef>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
-#include <heapsum/semantics/input_heap.hpp>
+#include <heapsum/syntax/roles.hpp>
+#include <heapsum/task/task.hpp>
 
 namespace heapsum::check {
 
@@ -23,15 +25,19 @@ struct Refusal {
   std::string reason{};  // empty: the throw is none
   bool is_shared =
       false;  // other calls lead to the throw too, so the reason covers only the paths that were seen
+  bool is_emptiness_open = false;       // as in report::KeptFacts
+  std::string other_input{};            // on which a throw of an empty structure occurs too
+  std::set<syntax::ExprId> deferred{};  // the code that the answer needs
 };
 
-/// Requires: `input` makes the entry throw.
-Refusal refusal_in(const syntax::Program& program, const semantics::InputHeap& input,
-                   std::uint64_t most_steps, const AllInputs& all);
+/// Requires: `input` makes the entry throw at `at`.
+Refusal refusal_in(const task::Task& task, const syntax::Roles& roles, syntax::ExprId at,
+                   const semantics::InputHeap& input, std::uint64_t most_steps,
+                   const AllInputs& all);
 
-/// The run on the input ends where it dereferences an argument of the type Object or Comparable, which is null.
-bool dereferences_null_element(const syntax::Program& program, const semantics::InputHeap& input,
-                               std::uint64_t most_steps);
+/// The run on the input ends where it dereferences an argument that stands for an element, and which is null.
+bool dereferences_null_element(const syntax::Program& program, const syntax::Roles& roles,
+                               const semantics::InputHeap& input, std::uint64_t most_steps);
 
 /// Counts the objects of linked classes.
 std::size_t nodes_in(const syntax::Program& program, const semantics::InputHeap& input);

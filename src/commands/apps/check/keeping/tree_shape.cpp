@@ -16,14 +16,14 @@ namespace {
 /// What the valid inputs that were found show of the shape.
 class Variety {
  public:
-  Variety(const syntax::Program& program, syntax::MethodId tree) : program_(program) {
+  Variety(const syntax::Program& program, const syntax::Roles& roles, syntax::MethodId tree)
+      : program_(program) {
     const syntax::Descent descent =
-        syntax::descent_of(program, syntax::named_invariants(program), {});
-    const std::set<std::string> walked =
-        syntax::field_use(program, syntax::reached_code(program, program[tree].body)).reads;
+        syntax::descent_of(program, syntax::named_invariants(program), roles);
+    const std::set<syntax::FieldOf> walked =
+        syntax::CallGraph(program).effects(program[tree].body).reads;
     const auto is_walked = [&](const syntax::FieldOf& f) {
-      return f.first != program.statics &&
-             walked.contains(syntax::field(program, f.first, f.second).name);
+      return f.first != program.statics && walked.contains(f);
     };
     std::ranges::copy_if(descent.links, std::back_inserter(links_), is_walked);
     for (const syntax::FieldOf& link : links_) {
@@ -120,7 +120,7 @@ std::optional<report::Gap> doubt_of_tree_shape(const task::Task& task) {
   if (tree == implied.end()) return std::nullopt;
   programs::Target invariants = task.target;
   invariants.program = syntax::assumptions_alone(program);
-  Variety found(program, *tree);
+  Variety found(program, task.target.front_end()->roles(), *tree);
   for (std::uint32_t k = 1; k <= kMostDepth; ++k) {
     add_inputs(invariants, task, k, found);
     if (found.suffices()) return std::nullopt;

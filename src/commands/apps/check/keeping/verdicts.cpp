@@ -9,6 +9,24 @@ namespace heapsum::check {
 
 using report::Label;
 
+namespace {
+
+void add_hints(verdict::Table& method) {
+  for (const report::Defect* d : method.defects()) {
+    if (!d->kept.refusal.empty() || d->kind != report::OutcomeKind::exception || d->is_known)
+      continue;
+    if (!d->kept.other_input.empty())
+      method.add(verdict::Note{fmt::format("{} also throws on a structure that is not empty: {}",
+                                           shown(d->where), d->kept.other_input)});
+    if (d->label == Label::rejected_argument && d->cause && d->cause->is_by_throw)
+      method.add(verdict::Note{fmt::format(
+          "if the throw at {} is intended, `@throws {}` in the method's Javadoc excuses it",
+          shown(d->where), d->exception)});
+  }
+}
+
+}  // namespace
+
 void weigh_kept_defects(const Settings& settings, verdict::Table& method) {
   method.doubt([&](const report::Defect& d) -> std::optional<std::string> {
     const bool is_in_doubt =
@@ -18,6 +36,7 @@ void weigh_kept_defects(const Settings& settings, verdict::Table& method) {
         "{}: {}: {}, but only for fields of the inner object that no calls were found to build",
         shown(d.where), title(d), d.where.readable_text());
   });
+  if (settings.excuses_refusals) add_hints(method);
 }
 
 void excuse_refusals(const std::vector<report::Defect*>& defects) {

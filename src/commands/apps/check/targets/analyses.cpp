@@ -8,7 +8,9 @@
 
 #include "bounds/any_length.hpp"
 #include "keeping/on_trees.hpp"
+#include "keeping/ownership/ownership.hpp"
 #include "keeping/refusals.hpp"
+#include "obligations.hpp"
 #include "passes.hpp"
 
 namespace heapsum::check {
@@ -45,23 +47,36 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
     return;
   reporter.doing("induction on " + table.search().value().row.entry);
   searched.shown = beyond.shown;
+  // These proofs leave a throw open as a whole, so they do not show that it refuses only empty structures.
+  const auto add_coarse = [&](verdict::Proved proof) {
+    proof.has_more_open |= std::ranges::any_of(table.confirmed(), [](const verdict::Confirmed& c) {
+      return c.defect.kept.is_emptiness_open;
+    });
+    table.add(std::move(proof));
+  };
   // No proof makes up for missing inputs, so it could only shorten the list of reasons.
   if (open.gaps.contains(missing_input)) effort = Effort::brief;
   if (!searched.has_unexplored && open.gaps.contains(arrays) &&
       open.gaps.size() == 1 + open.gaps.count(limit) && pass::kFreeLengths.runs()) {
-    task::Task rest = task;
+    const report::MethodCheck& row = table.search()->row;
+    task::Task rest = row.assumes_separation ? lazily(task) : task;
     rest.settings.budget.spend(searched.work - task::kWorkOfSetup);
     const Work more = kForAnyLength / (effort == Effort::brief ? kPartForBriefInduction : 1);
-    const AnyLength found =
-        for_any_length(std::move(rest), kTimesForAnyLength * searched.work + more);
+    AnyLength found = for_any_length(std::move(rest), kTimesForAnyLength * searched.work + more);
     searched.work += found.work;
-    table.add(evidence_of(found.shown, lengths));
+    // The search has then seen each path, and has dropped only those on objects that share a part.
+    if (row.assumes_separation && found.complete == row.complete)
+      std::erase_if(found.shown.open, [&](const Site& site) {
+        return !std::ranges::contains(table.confirmed(), obligation_at(site),
+                                      &verdict::Confirmed::expression);
+      });
+    add_coarse(evidence_of(found.shown, lengths));
     if (table.open().is_proved) return;
   }
   if (!pass::kInduction.runs()) return;
   // Induction does not depend on the bounds, so it is tried once.
   if (!searched.shown) searched.shown = beyond_bounds(task, *beyond.rounds, effort);
-  table.add(evidence_of(*searched.shown, induction, searched.overflows));
+  add_coarse(evidence_of(*searched.shown, induction, searched.overflows));
   // Only the proof on trees tells the calls with a null argument from the others.
   const bool excuses_null = std::ranges::any_of(table.confirmed(), [](const verdict::Confirmed& c) {
     return c.defect.kept.refusal == kNullArgument;
@@ -71,7 +86,10 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
     return;
   std::optional<verdict::Proved>& on_trees = searched.shown->on_trees;
   if (!on_trees && effort == Effort::full) on_trees = proof_on_trees(task, table);
-  if (on_trees) table.add(*on_trees);
+  if (!on_trees) return;
+  table.add(*on_trees);
+  if (on_trees->induction.is_depth_open && table.open().is_proved)
+    table.add(premise_of_depth(beyond.accepted));
 }
 
 CheckedMethod Analyses::attempt(std::size_t at, const task::Rung& rung, Beyond beyond) {

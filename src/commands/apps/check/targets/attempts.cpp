@@ -71,6 +71,7 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
   const programs::TargetList& list = targets_.list();
   if (is_over(end_)) return not_begun(at);
   beyond.ignored = settings_.ignored;
+  beyond.assumes_separation = settings_.assumes_separation;
   beyond.takes_turns = how.budget.max_paths != settings_.how.budget.max_paths;
   beyond.excuses_by_label =
       settings_.failing && !(settings_.failing->contains(report::Label::rejected_argument) &&
@@ -147,6 +148,7 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
     if (end_of_proofs && syntax::keeps_invariants(target.program)) task.deadline = end_of_proofs;
     add_proofs_of_searched(task, beyond, induction, reporter_, checked);
     search_other_passes(task, java, beyond, reporter_, checked);
+    if (!beyond.opinion_on) add_ownership(at, task, checked);
   } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
     go_on_with({verdict::unexplored(report::NamedPlaces(target.program, java_of(target)).entry(),
                                     "memory ran out, and nothing is known of the method")},
@@ -157,6 +159,30 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
   // A brief try has a deadline even where the check has none.
   if (checked.table.search() && !end_) checked.table.options().timeout_seconds = {};
   return checked;
+}
+
+/// The verdict on paths has bounds of its own, so all attempts of a method share it.
+void Attempts::add_ownership(std::size_t at, const task::Task& task, CheckedMethod& checked) {
+  if (task.program().keeping.invariants.empty() || checked.is_replaced() || !checked.table.search())
+    return;
+  const Ownership ownership(task, settings_.is_selection);
+  const bool is_on_trees = checked.table.open().is_proved && checked.shown &&
+                           checked.shown->on_trees &&
+                           checked.shown->on_trees->induction.is_on_trees;
+  const auto doubt = ownership.doubt(is_on_trees);
+  if (!doubt) return;
+  std::unique_lock lock(mutex_);
+  std::optional<OwnershipVerdict>& known = ownership_[at];
+  lock.unlock();
+  if (!known || known->is_late || !known->deferred.empty()) {
+    known = ownership.on_paths(*doubt, settings_.how.limits, settings_.accepted);
+    checked.work += known->work;
+  }
+  checked.is_late |= known->is_late;
+  checked.needs_code |= !known->deferred.empty();
+  checked.unsupported.insert_range(known->deferred);
+  if (known->premise) checked.table.add(*known->premise);
+  if (known->breaks_separation) checked.table.note_sharing();
 }
 
 CheckedMethod Attempts::not_begun(std::size_t at) const {

@@ -13,6 +13,7 @@
 
 #include "../method.hpp"
 #include "interim.hpp"
+#include "keeping/ownership/ownership.hpp"
 #include "supply.hpp"
 
 namespace heapsum::check {
@@ -46,6 +47,7 @@ class Attempts {
   CheckedMethod once(std::size_t at, const programs::Target& target, task::Settings how,
                      task::Deadline deadline, const Beyond& beyond, Effort induction,
                      Deadline end_of_proofs);
+  void add_ownership(std::size_t at, const task::Task& task, CheckedMethod& checked);
   [[nodiscard]] CheckedMethod not_begun(std::size_t at) const;
   std::shared_ptr<jvm::Machine> machine_of(const programs::Target& target);
 
@@ -59,6 +61,7 @@ class Attempts {
   std::string other_class_path_;         // of the last source with contracts in a project
   std::shared_ptr<jvm::Machine> other_;  // and its JVM
   std::set<std::string> announced_;
+  std::map<std::size_t, std::optional<OwnershipVerdict>> ownership_;  // by method
 };
 
 }  // namespace heapsum::check

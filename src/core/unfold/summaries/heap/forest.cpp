@@ -181,9 +181,11 @@ void Forest::claim(Cell& cell) {
 void Forest::write(const Field& f, const Expr& node, const Expr& value) {
   const auto link = subject_.link_number(f);
   const auto key = link ? std::nullopt : m_.find({}, &f);
-  if (!link && !key) return;  // the invariant does not read it, and each read yields some value
+  // A field that the invariant reads only in the sentinel has no measure.
+  if (logic_.has_end() && (link || key || subject_.of_invariant.reads.contains(id_of(f))))
+    path_.fail_if(logic_.same(node, logic_.end), "the sentinel may be written");
+  if (!link && !key) return;  // each read of it yields some value
   ++version_;
-  if (logic_.has_end()) path_.fail_if(logic_.same(node, logic_.end), "the sentinel may be written");
   if (f.is_required) path_.fail_if(logic_.same(value, logic_.null), "a key may be null");
   Cell* cell = cell_at(node);
   if (cell != nullptr && cell->kind == Cell::Kind::loose) claim(*cell);
@@ -214,14 +216,13 @@ void Forest::forget(Cell& loose, std::size_t key) {
   loose.fields[key] = logic_.choose(m_.is_null(loose.fields), m_.of_null[key], value);
 }
 
-void Forest::forget(const std::set<std::string>& written) {
+void Forest::forget(const std::set<syntax::FieldOf>& written) {
   ++version_;
   for (Cell& loose : cells_) {
     if (loose.kind != Cell::Kind::loose) continue;
     loose.loop.reset();
     for (std::size_t k = 0; k < m_.keys.size(); ++k)
-      if (k == kSelf ||
-          (m_.keys[k].is_of_root() && written.contains(subject_.plain_name(*m_.keys[k].field))))
+      if (k == kSelf || (m_.keys[k].is_of_root() && written.contains(id_of(*m_.keys[k].field))))
         forget(loose, k);
   }
 }

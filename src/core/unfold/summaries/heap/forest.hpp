@@ -103,7 +103,7 @@ class Forest {
   void lose(const Taken& taken);
   void lose_loose_cells();
   /// A call may have written these fields of the nodes that it has taken.
-  void forget(const std::set<std::string>& written);
+  void forget(const std::set<syntax::FieldOf>& written);
 
  private:
   Cell& unfolded(Cell& cell);

@@ -35,10 +35,9 @@ std::size_t Measures::path(const std::vector<std::size_t>& links, const Field* f
   if (field != nullptr) path(links, nullptr);
   const std::size_t inner = links.empty() ? 0 : path({links.begin() + 1, links.end()}, field);
   const syntax::Type type = field != nullptr ? field->type : subject.links[0]->type;
-  const std::size_t k =
-      add({Key::Kind::path, links, field, "",
-           field != nullptr ? slot_of_field(subject.plain_name(*field)) : Slot(), type},
-          field != nullptr ? logic.content(*field, logic.end) : logic.end);
+  const std::size_t k = add({Key::Kind::path, links, field, "",
+                             field != nullptr ? slot_of_field(id_of(*field)) : Slot(), type},
+                            field != nullptr ? logic.content(*field, logic.end) : logic.end);
   if (!links.empty()) definitions[k] = below[links[0]][inner];
   return k;
 }

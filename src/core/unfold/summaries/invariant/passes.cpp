@@ -73,8 +73,7 @@ class Passes::Evaluation {
           std::holds_alternative<syntax::Boolean>(program[mark->value].node))
         others.erase(steps->body[0]);
     }
-    return !syntax::field_use(program, {others.begin(), others.end()})
-                .writes.contains(subject_.plain_name(f));
+    return !syntax::field_use(program, {others.begin(), others.end()}).writes.contains(id_of(f));
   }
 
   /// By its declared type, the object may be one in which the method writes the field. No field keeps a new node under another type.

@@ -48,6 +48,7 @@ Activation::Activation(Shared& shared, Path& path)
       unused.push_back(logic_.default_of(type));
     if (!path_.decide(guard)) return unused;
     path_.at = start_of(subject_.program, recursions_[id]);
+    shared_.system.has_recursion |= !recursions_[id].loop;
     return signature_of(id).is_loop ? enter_loop(id, arguments) : call(id, arguments);
   };
   if (shared.overflow == Overflow::excluded)
@@ -140,6 +141,7 @@ Expr Activation::stored(const Expr& value, syntax::Type type) {
 }
 
 void Activation::write_own(const Field& f, const Expr& value) {
+  if (&f == logic_.field_of(logic_.end)) refuse("the method replaces the sentinel", path_.at);
   if (&f != subject_.root) {
     if (const auto own = subject_.own_number(f)) own_[*own] = stored(value, f.type);
     return;
@@ -160,15 +162,14 @@ void Activation::write(const syntax::WriteField& e, const Expr& holder, const Ex
     return write_own(logic_.field(e.of_class ? *program.statics : program.entry_owner, e.slot),
                      value);
   if (is(object, logic_.null)) return;
-  const std::vector<syntax::Field>& fields = program[subject_.node].fields;
-  if (e.slot.index() >= fields.size() || fields[e.slot.index()].name != e.field)
+  if (!syntax::is_subclass(program, subject_.node, e.declared_in))
     refuse(fmt::format("the method writes {} of an object that is neither a node nor the receiver",
                        e.field),
            e.value);
   const Field& f = logic_.field(subject_.node, e.slot);
   const bool is_measured = subject_.link_number(f) || m_.find({}, &f);
   const Expr node = is_measured ? entered(object) : object;
-  // An object of another class may have a field of the same name.
+  // An object of another class may have inherited the same field.
   if (!is_measured && forest_.cell_at(whole_ ? whole_->named(node) : node) == nullptr &&
       !parameters_.contains(node) && !(whole_ && whole_->is_above(whole_->named(node))))
     path_.fail_if(logic_.yes,

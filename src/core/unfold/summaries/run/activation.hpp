@@ -107,6 +107,7 @@ class Activation final : public Effects {
   std::optional<Expr> nodes_given_;     // to the current recursion
   Exprs own_;                           // by Subject::own
   bool has_written_ = false;
+  std::set<std::size_t> rebuilt_;  // the cells that calls have given back
   std::vector<Iteration> iterations_;
   std::optional<Zipper> unopened_;  // between `at_any_head` and the assumption of its predicate
   ExprMap<std::pair<RecursionId, std::size_t>> parameters_;  // the references that stand for one

@@ -5,6 +5,7 @@
 // gives back the tree that it returns or, if it returns no node, a tree at each root that it was given. Each call within a cycle
 // of calls must be given fewer nodes.
 #include <algorithm>
+#include <ranges>
 
 #include "summaries/run/activation.hpp"
 
@@ -116,8 +117,10 @@ Exprs Activation::call(RecursionId id, const Exprs& arguments) {
   }
   add_own_places(s, given, "");
   add_sought_places(given);
-  if (current_ && s.code.methods.contains(recursions_[*current_].method))
+  if (current_ && s.code.methods.contains(recursions_[*current_].method)) {
     path_.require(nodes < *nodes_given_, "the recursion may not end");
+    shared_.system.descends &= std::ranges::find_first_of(all.cells, rebuilt_) == all.cells.end();
+  }
   path_.show(use_of(id, Predicate::Kind::before, given));
   return {take_back(id, values, all, std::move(given))};
 }
@@ -148,6 +151,7 @@ Expr Activation::take_back(RecursionId id, const Exprs& arguments, const Taken& 
     forest_.lose(lost);
     forest_.forget(s.code.writes);
   }
+  const std::size_t cells = forest_.cells().size();
   for (const auto& [node, top] : changed) forest_.replace(node, top);
   Expr result = logic_.null;
   if (!subject_.is_node(type)) {
@@ -164,6 +168,7 @@ Expr Activation::take_back(RecursionId id, const Exprs& arguments, const Taken& 
     result =
         forest_.add({.kind = Cell::Kind::loose, .fields = places.back().values, .apart = apart});
   }
+  if (s.changes_tree) rebuilt_.insert_range(std::views::iota(cells, forest_.cells().size()));
   for (std::size_t i = first; i < places.size(); ++i) places[i].is_result = true;
   path_.assume(use_of(id, Predicate::Kind::after, places));
   return result;

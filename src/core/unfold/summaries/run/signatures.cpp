@@ -22,16 +22,15 @@ Signature& Activation::signature_of(RecursionId id) {
     s.roles.push_back(is_receiver ? Role::holder : Role::value);
   }
   for (std::size_t i = 0; i < subject_.own.size(); ++i)
-    if (const std::string name = subject_.plain_name(*subject_.own[i].field);
-        s.code.reads.contains(name) || s.code.writes.contains(name))
+    if (const syntax::FieldOf f = id_of(*subject_.own[i].field);
+        s.code.reads.contains(f) || s.code.writes.contains(f))
       s.own.push_back(i);
   const auto is_written = [&](const Field* f) {
-    return f != nullptr && s.code.writes.contains(subject_.plain_name(*f));
+    return f != nullptr && s.code.writes.contains(id_of(*f));
   };
   s.changes_tree = is_written(subject_.root) || std::ranges::any_of(subject_.links, is_written) ||
                    std::ranges::any_of(m_.keys, is_written, &Key::field);
-  s.reads_parent =
-      m_.parent && s.code.reads.contains(subject_.plain_name(*m_.keys[*m_.parent].field));
+  s.reads_parent = m_.parent && s.code.reads.contains(id_of(*m_.keys[*m_.parent].field));
   s.is_loop = r.loop || ((s.reads_parent || is_written(subject_.root)) &&
                          has_only_tail_calls(program, r.method, s.code));
   for (const syntax::ExprId e : s.code.parts) {
@@ -124,12 +123,12 @@ void Activation::add_own_places(const Signature& signature, Places& places,
                                 const std::string& mark) const {
   for (const std::size_t i : signature.own) {
     const Field& f = *subject_.own[i].field;
-    if (mark.empty() || signature.code.writes.contains(subject_.plain_name(f)))
+    if (mark.empty() || signature.code.writes.contains(id_of(f)))
       places.push_back(
           {Place::Kind::scalar,
            (f.owner == subject_.program.statics ? "" : "this.") + subject_.shown_name(f) + mark,
            {own_[i]},
-           slot_of_field(subject_.plain_name(f))});
+           slot_of_field(id_of(f))});
   }
 }
 
@@ -143,7 +142,7 @@ void Activation::add_sought_places(Places& places) const {
 
 void Activation::forget_own(const Code& writer) {
   for (std::size_t i = 0; i < own_.size(); ++i)
-    if (writer.writes.contains(subject_.plain_name(*subject_.own[i].field)))
+    if (writer.writes.contains(id_of(*subject_.own[i].field)))
       own_[i] = forest_.unknown(subject_.own[i].field->type);
 }
 

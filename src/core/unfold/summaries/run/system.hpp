@@ -33,6 +33,8 @@ struct Outline {
 struct System {
   std::vector<Clause> clauses{};
   std::optional<Holes> holes{};
+  bool has_recursion = false;
+  bool descends = true;  // no call within a cycle gets a tree that another call has given back
 };
 
 /// Exact arithmetic is much easier for the solver. An overflow is then an obligation.
