@@ -119,6 +119,30 @@ TEST(TreesContext, ANodeThatALoopLinksInMustFitTheNodesAboveIt) {
       stays_open(proof_of(kCounted + descent("((last $ left) = null)")), "no summary was found"));
 }
 
+TEST(TreesBalance, ARecursionFitsTheStackOnlyIfTheHeightIsLogarithmic) {
+  const auto with_stack = [](const std::string& invariant) {
+    std::string text = unfolding::tree_with(invariant + R"(
+     (Node least [Node n] (if ((n = null) or ((n $ left) = null)) n else (this @ least (n $ left))))
+     (Node test (this @ least (this $ root))))");
+    const ScratchFile file(text.insert(text.size() - 2, " :stack 10000"));
+    return by_proof_alone(file.name(), "test");
+  };
+  const auto with_heights = [](const std::string& test) {
+    return fmt::format(
+        R"((bool high [Node n] ((n = null) or (var int l := (this @ size-of (n $ left)) in
+       (var int r := (this @ size-of (n $ right)) in (and (this @ high (n $ left)) (this @ high (n $ right))
+         ((n $ size) = ((if (l < r) r else l) + 1)) {})))))
+     (bool valid ((this @ is-ordered) and (this @ high (this $ root)))))",
+        test);
+  };
+  EXPECT_TRUE(is_proved(with_stack(with_heights("(l <= (r + 1)) (r <= (l + 1))"))));
+  for (const std::string& unbalanced : {kOrdered, with_heights("(r <= (l + 1))")}) {
+    const ToolRun run = with_stack(unbalanced);
+    EXPECT_EQ(run.exit_code, 5);
+    EXPECT_TRUE(says(run, "its recursion may grow with each node")) << run.out << run.err;
+  }
+}
+
 TEST(TreesLearn, AVerboseReportHasTheSummaryInTheWordsOfTheSource) {
   const ToolRun run = proof_of(kOrdered + insertion(), {"-v"});
   EXPECT_TRUE(
