@@ -3,6 +3,9 @@
 // keeps it. Most are 0 in the model at hand and cost no question; for the others the bound is
 // doubled until it fits, then halved. Of floats it is the first of some simple ones that fits, or what
 // is at hand: their questions are slow.
+//
+// The least model of a path is the union of those of its independent constraint sets. Paths repeat such sets under other names,
+// so each thread solves a set once.
 #include <algorithm>
 #include <bit>
 #include <limits>
@@ -12,6 +15,8 @@
 #include <heapsum/solver/chain.hpp>
 
 #include "bits/bit_core.hpp"
+#include "independent_sets.hpp"
+#include "key.hpp"
 #include "parts/sum_chains.hpp"
 #include "sat/arithmetic.hpp"
 #include "sat/sat_core.hpp"
@@ -37,15 +42,17 @@ std::int64_t value_at(std::uint64_t rank) {
 
 class Search {
  public:
+  /// With a context that other searches have used, it gives up at the first query that linear integers do not decide.
   Search(const guard::Terms& terms, const guard::Path& path, const Limits& limits,
-         std::span<const guard::ChoiceId> choices)
+         std::span<const guard::ChoiceId> choices, SharedContext* used = nullptr)
       : terms_(&terms),
         limits_(limits),
         sat_(terms, limits, Reasoning::differences),
         bits_(terms, limits),
-        integers_(terms),
+        integers_(terms, IntegerCore::kEffortOfTry, used),
         z3_(terms, limits),
-        evaluator_(terms) {
+        evaluator_(terms),
+        is_trial_(used != nullptr) {
     question_.path = &path;
     question_.sent = path.conjuncts();
     question_.conjuncts = question_.sent;
@@ -64,6 +71,9 @@ class Search {
     }
     return sat_verdict(model_of(question_.unknowns, values_));
   }
+
+  [[nodiscard]] bool has_given_up() const { return has_given_up_; }
+  [[nodiscard]] bool has_chain_of_sums() const { return length_of_chain(*terms_, question_) > 0; }
 
  private:
   /// The choices that are listed come first, in that order.
@@ -93,6 +103,8 @@ class Search {
     if (Found found = solve_by_bits(kFirstTurn); found.answer != Answer::unknown) return found;
     if (!by_orders_)
       if (Found linear = solve_in_integers(); linear.answer != Answer::unknown) return linear;
+    has_given_up_ |= is_trial_ && !by_orders_;
+    if (has_given_up_) return {};
     if (Found found = solve_by_bits(0); found.answer != Answer::unknown) return found;
     by_bits_ = false;
     if (by_orders_)
@@ -106,8 +118,7 @@ class Search {
   Found solve_in_integers() {
     if (!avoids_overflow_) {
       Found found = integers_.solve(question_, bounds_);
-      avoids_overflow_ = found.answer == Answer::unknown && !values_.empty() &&
-                         length_of_chain(*terms_, question_) > 0;
+      avoids_overflow_ = found.answer == Answer::unknown && !values_.empty() && has_chain_of_sums();
       if (!avoids_overflow_) return checked(std::move(found));
     }
     Found found = checked(integers_.solve_without_overflow(question_, bounds_));
@@ -229,6 +240,7 @@ class Search {
   Z3Core z3_;
   guard::Evaluator evaluator_;
   Question question_;
+  bool is_trial_, has_given_up_ = false;
   bool is_open_ = false;  // a query was too much work
   bool avoids_overflow_ = false;
   bool by_bits_ = true;
@@ -237,6 +249,68 @@ class Search {
   std::vector<Bound> bounds_;
   std::vector<std::int64_t> values_;
   std::size_t at_ = 0;
+};
+
+/// The least models of the independent sets that one thread has met.
+class LeastModels {
+ public:
+  /// Returns nothing if the path has no such sets.
+  std::optional<guard::Verdict> of(const guard::Terms& terms, const guard::Path& path,
+                                   const Limits& limits) {
+    const auto sets = independent_sets(terms, path, copies_);
+    if (!sets) return std::nullopt;
+    guard::Model all;
+    for (const IndependentSet& set : *sets) {
+      const guard::Verdict least = of_set(set, limits);
+      if (least.answer != Answer::sat) return least;
+      for (std::size_t i = 0; i < set.unknowns.size(); ++i)
+        set_value(all, set.unknowns[i], value_of(*least.model, set.renamed(i)));
+    }
+    return sat_verdict(std::make_shared<const guard::Model>(std::move(all)));
+  }
+
+  /// The tables of a search grow with that of the copies, so it is kept small.
+  void make_room() {
+    constexpr std::size_t kMostNodes = 20'000, kMostWords = 1'000'000;
+    if (copies_.size() + copies_.number_count() <= kMostNodes && words_ <= kMostWords) return;
+    copies_ = {};
+    known_.clear();
+    words_ = 0;
+  }
+
+ private:
+  /// A search that exceeds its effort settles for other values, so the effort is part of the key.
+  guard::Verdict of_set(const IndependentSet& set, const Limits& limits) {
+    Key key{limits.effort};
+    for (const guard::Formula f : set.conjuncts) key.push_back(f.code());
+    if (const auto known = known_.find(key); known != known_.end())
+      return sat_verdict(known->second);
+    guard::Path path;
+    for (const guard::Formula f : set.conjuncts)
+      if (!f.is_true()) path = path.with(f, nullptr);
+    guard::Verdict least = searched(path, limits);
+    if (least.answer != Answer::sat || limits.budget.is_over()) return least;
+    words_ += key.size() + set.unknowns.size();
+    known_.emplace(std::move(key), least.model);
+    return least;
+  }
+
+  /// A new context of Z3 costs more than most searches, but earlier queries change Z3's luck in a used one. So only a model that
+  /// is certainly the least may come from there. In a chain of sums, luck decides whether overflows are tried at all.
+  guard::Verdict searched(const guard::Path& path, const Limits& limits) {
+    SharedContext shared = context_;
+    if (Search trial(copies_, path, limits, {}, &shared); !trial.has_chain_of_sums()) {
+      guard::Verdict least = trial.run();
+      context_ = shared.lock();
+      if (!trial.has_given_up()) return least;
+    }
+    return Search(copies_, path, limits, {}).run();
+  }
+
+  guard::Terms copies_;
+  std::unordered_map<Key, guard::ModelPtr, HashKey> known_;
+  std::size_t words_ = 0;  // in known_
+  std::shared_ptr<Context> context_;
 };
 
 }  // namespace
@@ -248,7 +322,14 @@ guard::Verdict canonical_model(const guard::Terms& terms, const guard::Path& pat
 
 guard::Verdict canonical_model(const guard::Terms& terms, const guard::Path& path,
                                const Limits& limits, std::span<const guard::ChoiceId> choices) {
-  return Search(terms, path, limits, choices).run();
+  // An allocation that fails may leave the tables half changed, and then they are dropped.
+  thread_local std::unique_ptr<LeastModels> of_thread;
+  std::unique_ptr<LeastModels> models =
+      of_thread ? std::move(of_thread) : std::make_unique<LeastModels>();
+  models->make_room();
+  std::optional<guard::Verdict> least = models->of(terms, path, limits);
+  of_thread = std::move(models);
+  return least ? *std::move(least) : Search(terms, path, limits, choices).run();
 }
 
 guard::Verdict model_along(const guard::Terms& terms, const guard::Path& path, unsigned effort) {
