@@ -91,7 +91,11 @@ Why Branches::list_cases(TermId select, std::vector<Branch>& branches) const {
              begin = end - std::min(kNeighbours, end - ws_.view.selects.begin());
   Why why = 0;
   const auto& cases = *ws_.view.terms[select].cases;
-  for (Branch one = 0; one < cases.size(); ++one) {
+  // A case that fixes the index decides all its other selects, so it comes first.
+  const bool is_reversed =
+      cases[0].guard.negated() && ws_.indices.first_with_index(select) != kNullTerm;
+  for (Branch i = 0; i < cases.size(); ++i) {
+    const Branch one = is_reversed ? static_cast<Branch>(cases.size()) - 1 - i : i;
     const auto excludes = [&](TermId other) {
       const std::uint32_t chosen = c_[other].position;
       return chosen != kAbsent && exclude_each_other(ws_.formulas, cases[one].guard,

@@ -39,7 +39,10 @@ bool Closure::take_in(const guard::TraceView::Change& change) {
     case Form::mark:
       ws_.add(nodes_.edit(find(t)).has, MarkSet::only(ws_.view.marks[t]));
       return true;
-    case Form::fact: return assume(change.fact, 0);
+    case Form::fact:
+      if (!assume(change.fact, 0)) return false;
+      if (change.fact.form == Fact::Form::same) derive_distinctness(t);
+      return true;
     case Form::miss: return miss_until(t, change.from, change.last, 0);
   }
   HS_CHECK(false);
@@ -186,7 +189,14 @@ bool Closure::choose(TermId select, std::uint32_t one, Why why) {
   ws_.set(nodes_.edit(select).position, one);
   ws_.add(ws_.why[select].position, why);
   note_merged(class_bit(select), select);  // the image of its guard waits for this
-  return merge(select, (*ws_.view.terms[select].cases)[one].value, why);
+  const auto& [when, value] = (*ws_.view.terms[select].cases)[one];
+  if (const TermId first = ws_.indices.first_with_index(select);
+      first != kNullTerm && nodes_[first].fixer == kNullTerm) {
+    const std::optional<IndexGuard> own = index_guard(ws_.formulas, when);
+    if (own && !own->is_negated && own->index == ws_.indices.index_of(first))
+      ws_.set(nodes_.edit(first).fixer, select);
+  }
+  return merge(select, value, why);
 }
 
 void Closure::note_merged(ClassMask classes, TermId since) {

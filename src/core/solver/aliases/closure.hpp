@@ -6,6 +6,7 @@
 // oldest term or test that it can affect. So a step near the end of a path costs the same however long the path is.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 
 #include "aliases/pages.hpp"
@@ -52,11 +53,13 @@ class Closure {
     KindSet kinds = kNoKind;
     std::uint32_t position = 0;  // open read: the next write to pass · select: its case, or kAbsent
     std::uint32_t is_fresh = 0;
-    std::uint32_t has_members = 0;  // a later term has joined its class, outside a search
+    std::uint16_t has_members = 0;  // a later term has joined its class, outside a search
+    std::uint16_t is_distinct = 0;  // a field tells it from each earlier term, outside a search
     std::uint32_t depth = 0;        // if it is fresh; valid before `followed`
     // A list of the class's initial reads, one for each field.
     TermId first_read = kNullTerm, next_read = kNullTerm;
-    MarkSet has{}, lacks{};  // the marked terms in the class, and those from which it differs
+    TermId fixer = kNullTerm;  // first select on an index: the one whose case gives it a value
+    MarkSet has{}, lacks{};    // the marked terms in the class, and those from which it differs
   };
 
   explicit Closure(Workspace& ws) : images(ws), ws_(ws), nodes_(ws) {}
@@ -97,6 +100,11 @@ class Closure {
   bool are_apart(TermId x, TermId y, Why& why) const;
   /// The same, but it also looks at the order of their numbers and at their fields. It is much cheaper than a merge that fails.
   bool differ_in_content(TermId x, TermId y, Why& why) const;
+  /// True if the lemma on back pointers tells two different representatives apart. `are_apart` must not know this: the rules
+  /// would then skip tests, and a report needs those in the trace.
+  [[nodiscard]] bool are_distinct(TermId x, TermId y) const {
+    return nodes_[std::max(x, y)].is_distinct != 0;
+  }
   /// Returns the newest write from `w` down to `last`, exclusive, that may be to the representative x; else `last`.
   WriteId next_hit(TermId x, WriteId w, WriteId last, Why& why) const;
 
@@ -149,6 +157,8 @@ class Closure {
   void add_initial(TermId read);
   bool exclude(TermId earlier, TermId later, Why why);
   bool derive_freshness(TermId t);
+  void derive_distinctness(TermId read);
+  [[nodiscard]] TermId initial_read(TermId x, guard::FieldId field) const;
 
   Workspace& ws_;
   Pages<Node> nodes_;

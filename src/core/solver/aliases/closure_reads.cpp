@@ -38,7 +38,7 @@ WriteId Closure::next_hit(TermId x, WriteId w, WriteId last, Why& why) const {
 /// Congruence backwards:   s.f ≠ t.f ⇒ s ≠ t
 bool Closure::differ_in_content(TermId x, TermId y, Why& why) const {
   const auto differ = [&](TermId a, TermId b) {
-    return a != b && (are_apart(a, b, why) || ws_.orders.are_apart(a, b));
+    return a != b && (are_distinct(a, b) || are_apart(a, b, why) || ws_.orders.are_apart(a, b));
   };
   if (differ(x, y)) return true;
   for (TermId a = nodes_[x].first_read; a != kNullTerm; a = nodes_[a].next_read)
@@ -153,6 +153,34 @@ bool Closure::exclude(TermId earlier, TermId later, Why why) {
   if (!ws_.kinds.overlap(nodes_[earlier].kinds, kOnlyNull))
     ws_.pending.push_back({first.place.base, second.place.base, why | ws_.why[earlier].kinds});
   return true;
+}
+
+/// Returns null if the class has none.
+TermId Closure::initial_read(TermId x, guard::FieldId field) const {
+  TermId read = nodes_[x].first_read;
+  while (read != kNullTerm && ws_.view.terms[read].place.access->field != field)
+    read = nodes_[read].next_read;
+  return read;
+}
+
+/// Back pointers:   x ≠ y or x.f ≠ y.f, for each earlier class y  ⇒  x equals no earlier term
+/// An invariant that tests e.prev = before shows this of each node in turn. Without the note, each read behind a write to another
+/// node would merge the two, and walk back to the head for the conflict.
+void Closure::derive_distinctness(TermId read) {
+  const Term& term = ws_.view.terms[read];
+  if (term.form != Term::Form::read || nodes_[read].position != kInitial) return;
+  const TermId x = find(term.place.base), value = find(read);
+  if (is_fresh(x) || nodes_[x].is_distinct != 0) return;
+  const auto differ = [&](TermId a, TermId b) {
+    Why none = 0;
+    return a != b && (are_distinct(a, b) || are_apart(a, b, none));
+  };
+  for (TermId y = x; y-- > 0;) {
+    if (!is_representative(y) || differ(x, y)) continue;
+    const TermId other = initial_read(y, term.place.access->field);
+    if (other == kNullTerm || !differ(find(other), value)) return;
+  }
+  nodes_.edit(x).is_distinct = 1;
 }
 
 /// The converse of `exclude`: t.f is fresh if it is not null, and t differs from the base of each earlier read of f. Without

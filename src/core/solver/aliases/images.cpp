@@ -63,7 +63,12 @@ bool Images::renew_stale(Closure& c, std::vector<std::uint32_t>& changed) {
 Formula Images::condition(std::uint32_t test) const {
   const TermId select = ws_.view.tests[test].select;
   if (select == kNullTerm || (*c_)[select].position == kAbsent) return ws_.view.tests[test].formula;
-  return (*ws_.view.terms[select].cases)[(*c_)[select].position].guard;
+  const Formula chosen = (*ws_.view.terms[select].cases)[(*c_)[select].position].guard;
+  // The test of the select that has fixed the index implies this one.
+  const TermId fixer = ws_.indices.fixer_of(*c_, select);
+  const bool is_implied =
+      fixer != kNullTerm && fixer != select && ws_.indices.truth_of(*c_, fixer, chosen) == true;
+  return is_implied ? guard::yes() : chosen;
 }
 
 /// Most tests compare symbols and literals, and need none of the tables of a substitution.

@@ -51,6 +51,7 @@ Outcome larger_input(Workspace& ws, ModelSearch& search, Closure& root, const Ex
   // A search that never backtracks makes about one split for each term.
   constexpr std::uint64_t kSpareSplits = 48, kAnyWork = std::uint64_t{1} << 60U;
   const LiftedBounds lifted(ws.view.signature);
+  ws.indices.advise(nullptr);  // the number of splits must not depend on earlier queries
   Advice advice{.splits_left = kSpareSplits + root.size()};
   Outcome all{Outcome::Form::nothing};
   for (const TermId t : wanted.candidates) {

@@ -114,6 +114,7 @@ Split ModelSearch::split_of_references(Closure& c, const Goal& goal, const Advic
 /// The newest test is the goal or is close to it, so its splits are the most likely to end the search. The bounds on references that
 /// the path has not followed come last, since most of those can be null.
 Split ModelSearch::next_split(Closure& c, const Goal& goal, const Advice& advice) {
+  if (!levels_.empty() && refutes_index(c, levels_.back().split)) return {Split::Kind::conflict};
   const Split split = split_of_references(c, goal, advice);
   if (split.kind == Split::Kind::out_of_work) return split;
   if (split.is_conflict() || !numbers_->holds(c)) return {Split::Kind::conflict};
@@ -123,6 +124,12 @@ Split ModelSearch::next_split(Closure& c, const Goal& goal, const Advice& advice
   const TermId newest = ws_.view.term_count() - 1;
   const bool is_exempt = goal.beyond != Goal::Beyond::nothing && goal.term == newest;
   return Splits(ws_, c).remaining(is_exempt ? newest : newest + 1);
+}
+
+/// Most values of an index fail on the numbers, and each would first decide all its selects.
+bool ModelSearch::refutes_index(Closure& c, const Split& taken) {
+  return taken.kind == Split::Kind::select && ws_.indices.fixer_of(c, taken.term) == taken.term &&
+         !numbers_->holds(c);
 }
 
 void ModelSearch::push_level(const Branches& of_closure, const Split& split) {

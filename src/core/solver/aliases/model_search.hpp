@@ -64,6 +64,8 @@ class ModelSearch {
   bool refutes(Closure& c, const Goal& goal);
   /// True if the goal needs a longer chain of fresh terms than k admits (fresh_chain.hpp).
   bool is_too_deep(Closure& c, const Goal& goal);
+  /// True if the branch that was just taken has fixed an index, and the tests fail with that value.
+  bool refutes_index(Closure& c, const Split& taken);
   Outcome run(Closure& c, const Goal& goal, std::uint64_t work, Advice* advice = nullptr);
 
   static_assert(kSplitNames.size() == Split::kKinds);

@@ -16,7 +16,7 @@ Portfolio::Portfolio(Workspace& ws, guard::Terms& terms, const ChainOptions& opt
       chain_(make_chain(terms, options)),
       numbers_(ws, terms, *chain_),
       search_(ws, numbers_, options.limits),
-      sweep_(ws, search_, options.limits),
+      sweep_(ws, search_, chain_->stats(), options.limits),
       arithmetic_(terms) {}
 
 Outcome Portfolio::counted(std::uint64_t Stats::*stage, Outcome found) {
@@ -31,8 +31,12 @@ Outcome Portfolio::at_once(Memo& memo, const Goal& goal) {
   if (!bring_up(memo.witness)) memo.witness = memo.root;
   if (Outcome found = search_.run(*memo.witness, goal, 4 * first_budget()); found.model)
     return counted(&Stats::model, found);
-  if (!refutes(memo, goal) && !search_.is_too_deep(*memo.root, goal)) return {};
-  return counted(&Stats::closure, {Outcome::Form::nothing});
+  if (refutes(memo, goal) || search_.is_too_deep(*memo.root, goal))
+    return counted(&Stats::closure, {Outcome::Form::nothing});
+  // The last model may only have the wrong index. A search starts with a likely one, where a sweep would go through all.
+  if (!ws_.indices.has_many()) return {};
+  Outcome found = search_.run(*memo.root, goal, 4 * first_budget());
+  return found.is_decided() ? counted(&Stats::search, std::move(found)) : Outcome{};
 }
 
 Outcome Portfolio::by_few_cases(Memo& memo, const Goal& goal, std::vector<Case>& passed) {

@@ -10,15 +10,32 @@ Split Splits::conflict(Why why) {
   return {Split::Kind::conflict};
 }
 
+/// A select whose index is fixed takes its case without a split.
+Split Splits::of_select(TermId t) {
+  if (c_[t].position != kAbsent) return {};
+  const TermId fixer = ws_.indices.fixer_of(c_, t);
+  if (fixer == kNullTerm) {
+    const TermId first = ws_.indices.most_promising(c_, t);
+    return {Split::Kind::select, first, first};
+  }
+  const auto& cases = *view_.terms[t].cases;
+  for (std::uint32_t one = 0; one < cases.size(); ++one)
+    if (ws_.indices.truth_of(c_, fixer, cases[one].guard) == true)
+      return c_.choose(t, one, ws_.why[fixer].position) ? Split{} : Split{Split::Kind::conflict};
+  return {Split::Kind::select, t, t};
+}
+
 Split Splits::of_definition(TermId t) {
   const Term& term = view_.terms[t];
-  if (term.form == Term::Form::select)
-    return c_[t].position == kAbsent ? Split{Split::Kind::select, t, t} : Split{};
+  if (term.form == Term::Form::select) return of_select(t);
   if (c_.is_open_read(t) && !c_.advance(t)) return {Split::Kind::conflict};
   if (!c_.is_open_read(t)) return {};
   // A select may be null, and then the read meets no write.
-  if (view_.terms[term.place.base].form == Term::Form::select)
-    if (const Split of_base = of_definition(term.place.base)) return of_base;
+  if (const TermId base = term.place.base;
+      view_.terms[base].form == Term::Form::select && c_[base].position == kAbsent) {
+    const Split of_base = of_select(base);
+    return of_base ? of_base : of_definition(t);
+  }
   return {.kind = Split::Kind::read_over_write,
           .term = term.place.base,
           .cause = t,
@@ -34,7 +51,7 @@ Split Splits::of_depth(TermId t) {
   for (; view_.terms[x].place.access != nullptr; x = c_.find(view_.terms[x].place.base))
     depth += view_.terms[x].place.access->step;
   ws_.work += depth / 2;
-  if (view_.terms[x].form == Term::Form::select) return of_definition(x);
+  if (view_.terms[x].form == Term::Form::select) return of_select(x);
   if (depth <= view_.signature.k) return {};
   Why why = 0;
   for (x = c_.find(t); view_.terms[x].place.access != nullptr;) {

@@ -60,6 +60,7 @@ class Splits {
 
  private:
   Split of_scope(guard::Signature::Scope scope, TermId end);
+  Split of_select(TermId t);
   Split of_restriction(TermId t);
   Split of_holder(TermId t);
   Split conflict(Why why);

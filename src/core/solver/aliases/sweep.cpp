@@ -13,8 +13,8 @@ constexpr std::size_t kFewBranches = 16;
 
 }  // namespace
 
-Sweep::Sweep(Workspace& ws, ModelSearch& search, const Limits& limits)
-    : ws_(ws), search_(search), most_bytes_(kMostBytes) {
+Sweep::Sweep(Workspace& ws, ModelSearch& search, const Stats& asked, const Limits& limits)
+    : ws_(ws), search_(search), asked_(asked), most_bytes_(kMostBytes) {
   if (const MemoryLimit* memory = limits.budget.memory; memory != nullptr && memory->bytes() != 0)
     most_bytes_ = std::clamp(memory->bytes() / 4, kFirstBytes, kMostBytes);
 }
@@ -22,6 +22,20 @@ Sweep::Sweep(Workspace& ws, ModelSearch& search, const Limits& limits)
 /// Cases can be exponentially many. They get more memory only as fast as the lack of it wastes time.
 bool Sweep::has_room() const {
   return *ws_.bytes_of_cases < std::min(kFirstBytes + repeated_, most_bytes_);
+}
+
+/// Returns that of all queries so far, in the units of the workspace.
+std::uint64_t Sweep::work_on_sums() const {
+  constexpr std::uint64_t kOfQuery = 200, kOfSolver = 2000;
+  const PartStats& by = asked_.of_parts;
+  return kWorkOfUnit * (kOfQuery * asked_.parts + kOfSolver * (by.integers + by.ranges + by.z3));
+}
+
+/// `survey` and `refine` check the numbers of cases that no query may ever need. Under aliases, one query on sums costs as much as
+/// hundreds of cases, and the workspace does not count it. So those two get only a small share of all work for such queries.
+bool Sweep::may_look_ahead(std::uint64_t sums_before) const {
+  constexpr std::uint64_t kFirstWork = 4000 * kWorkOfUnit, kShare = 8;
+  return sums_ahead_ + work_on_sums() - sums_before <= kFirstWork + ws_.work / kShare;
 }
 
 Outcome Sweep::run(CaseList& cases, const Goal& goal, std::uint64_t work,
@@ -61,8 +75,8 @@ Outcome Sweep::visit(CaseList& cases, const Goal& goal, std::uint64_t work,
 }
 
 bool Sweep::survey(CaseList& cases, TermId t, std::uint64_t work, std::vector<Case>& seen) {
-  for (const std::uint64_t end = ws_.work + work; !cases.empty();) {
-    if (ws_.work > end || !has_room()) return false;
+  const std::uint64_t end = ws_.work + work, sums = work_on_sums();
+  while (!cases.empty() && ws_.work <= end && has_room() && may_look_ahead(sums)) {
     Case c = cases.pop();
     if (c.rest) {
       take_branches(c.closure, *c.rest, cases);
@@ -71,7 +85,8 @@ bool Sweep::survey(CaseList& cases, TermId t, std::uint64_t work, std::vector<Ca
       seen.push_back(std::move(c));
     }
   }
-  return true;
+  sums_ahead_ += work_on_sums() - sums;
+  return cases.empty();
 }
 
 bool Sweep::forces_no_older_alias(const Case& c, TermId t) {
@@ -94,15 +109,17 @@ Outcome Sweep::search_whole(Case& c, const Goal& goal, std::uint64_t work) {
 
 void Sweep::refine(CaseList& cases, std::uint64_t least_work) {
   if (refined_ + least_work >= swept_) return;
-  const std::uint64_t before = ws_.work;
+  const std::uint64_t before = ws_.work, sums = work_on_sums();
   std::vector<Case> done;
-  while (!cases.empty() && ws_.work - before < swept_ - refined_ && !search_.is_stopped()) {
+  while (!cases.empty() && ws_.work - before < swept_ - refined_ && may_look_ahead(sums) &&
+         !search_.is_stopped()) {
     Case c = cases.pop();
     if (c.rest || (!follows_from_afar(c, cases) && is_alive(c.closure) && !split(c.closure, cases)))
       done.push_back(std::move(c));
   }
   cases.push_all(done);
   refined_ += ws_.work - before;
+  sums_ahead_ += work_on_sums() - sums;
 }
 
 /// On a long path, a case takes in one term at a time, and is split before it takes in the next. An alias that the next test refutes
@@ -112,7 +129,8 @@ bool Sweep::follows_from_afar(Case& c, CaseList& cases) {
   const TermId terms = ws_.view.term_count();
   if (terms <= kShortPath || terms <= c.closure->size() + kNear || !has_room()) return false;
   if (c.closure->size() > 0 && split(c.closure, cases)) return true;
-  if (own(c.closure).catch_up(c.closure->size() + 1)) cases.push(std::move(c));
+  if (own(c.closure).catch_up(ws_.indices.end_of_access(c.closure->size())))
+    cases.push(std::move(c));
   return true;
 }
 
@@ -188,9 +206,9 @@ void Sweep::take_branches(const ClosurePtr& parent, Case::Rest rest, CaseList& c
 /// Returns null if the branch has no input.
 ClosurePtr Sweep::child(Closure& parent, const Split& split, Branch branch) {
   const Workspace::Checkpoint before = ws_.checkpoint();
-  const bool holds = search_.branches(parent).take(split, branch, 0) &&
-                     !Splits(ws_, parent).followed().is_conflict() &&
-                     search_.numbers().holds(parent);
+  const bool holds =
+      search_.branches(parent).take(split, branch, 0) && !search_.refutes_index(parent, split) &&
+      !Splits(ws_, parent).followed().is_conflict() && search_.numbers().holds(parent);
   ClosurePtr made = holds ? ClosurePtr::make(parent) : ClosurePtr{};
   ws_.undo(before);
   return made;

@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <vector>
 
+#include <heapsum/solver/chain.hpp>
+
 #include "aliases/model_search.hpp"
 
 namespace heapsum::solver::aliases {
@@ -57,7 +59,8 @@ class CaseList {
 
 class Sweep {
  public:
-  Sweep(Workspace& ws, ModelSearch& search, const Limits& limits);
+  /// `asked` counts the queries of the search's number check.
+  Sweep(Workspace& ws, ModelSearch& search, const Stats& asked, const Limits& limits);
 
   /// Looks for a case that admits the goal. Those that do not go from the list to `passed`, unless they have no input.
   Outcome run(CaseList& cases, const Goal& goal, std::uint64_t work, std::vector<Case>& passed);
@@ -80,12 +83,16 @@ class Sweep {
   ClosurePtr child(Closure& parent, const Split& split, Branch branch);
   Split lasting_split(Closure& c);
   [[nodiscard]] bool has_room() const;
+  [[nodiscard]] std::uint64_t work_on_sums() const;
+  [[nodiscard]] bool may_look_ahead(std::uint64_t sums_before) const;
 
   Workspace& ws_;
   ModelSearch& search_;
+  const Stats& asked_;
   std::vector<Branch> listed_;  // of the split at hand
   std::uint64_t swept_ = 0, refined_ = 0;
-  std::uint64_t repeated_ = 0;  // the work of searching whole cases again
+  std::uint64_t sums_ahead_ = 0;  // the work on sums of `survey` and `refine`
+  std::uint64_t repeated_ = 0;    // the work of searching whole cases again
   // NOLINTNEXTLINE(modernize-use-default-member-init): the default is private to sweep.cpp
   std::uint64_t most_bytes_;
 };

@@ -51,7 +51,11 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
   WriteId next_hit(Trace& trace, TermId t, WriteId w) override {
     const Closure& root = *memo_of(trace).root;
     Why why = 0;
-    return root.next_hit(root.find(t), w, kAtEntry, why);
+    const TermId x = root.find(t);
+    for (; (w = root.next_hit(x, w, kAtEntry, why)) != kAtEntry; w = ws_.view.before(w))
+      if (const TermId y = root.find(ws_.view.base_of(w)); y == x || !root.are_distinct(x, y))
+        break;
+    return w;
   }
   const guard::TraceView::Read* last_read(Trace& trace, TermId t, guard::FieldId field) override {
     const Closure& root = *memo_of(trace).root;
@@ -335,6 +339,7 @@ class TraceSolver final : public Solver, public guard::TraceOracle {
     const auto by = [&](const auto& stage) -> Half* {
       for (const std::size_t i : {0U, 1U}) {
         if (sides[i].found.is_decided() || is_given_up(sides[i])) continue;
+        ws_.indices.advise(sides[i].path.model());
         sides[i].found = stage(sides[i], sides[1 - i]);
         if (sides[i].found.form == Outcome::Form::nothing) return &sides[1 - i];
       }

@@ -10,6 +10,7 @@
 #include <heapsum/base/counted.hpp>
 #include <heapsum/guard/trace/view.hpp>
 
+#include "aliases/indices.hpp"
 #include "aliases/mark_set.hpp"
 #include "aliases/trace_orders.hpp"
 
@@ -48,7 +49,11 @@ class Workspace {
   };
 
   explicit Workspace(const guard::Terms& terms)
-      : formulas(terms), view(terms), kinds(view.signature.kinds), orders(terms, view) {}
+      : formulas(terms),
+        view(terms),
+        kinds(view.signature.kinds),
+        orders(terms, view),
+        indices(terms, view) {}
 
   /// Sizes the reasons for the view, and for one more test. The trail points into them, so they stay as they are in a search.
   void make_room() {
@@ -102,6 +107,7 @@ class Workspace {
   guard::TraceView view;
   guard::KindTable& kinds;
   TraceOrders orders;
+  Indices indices;
   std::vector<Reasons> why;      // by term
   std::vector<Why> why_of_test;  // by test: the reasons for its image
   std::vector<Equation> pending;
