@@ -51,6 +51,9 @@ class Chain : public Solver {
       });
     add(std::move(layer), &Stats::model);
   }
+  void add_propagation(const ChainOptions& options) {
+    add(propagation_layer(*terms_, options, stats_), &Stats::sat, &Stats::sat_seconds);
+  }
   /// The layers from the next one on take turns, until the last one has had its last.
   void begin_turns() { first_of_turn_ = steps_.size(); }
   /// By what a question speaks of it is told who of the layer answered.
@@ -252,7 +255,7 @@ std::unique_ptr<Solver> make_chain(const Terms& terms, const ChainOptions& o) {
   auto models = o.reuse_models ? std::make_unique<ModelPool>(terms) : nullptr;
   ModelPool* const pool = models.get();
   if (models) chain->add(std::move(models), &Stats::model);
-  if (o.sat) chain->add(propagation_layer(terms, o), &Stats::sat, &Stats::sat_seconds);
+  if (o.sat) chain->add_propagation(o);
   if (pool != nullptr) chain->add(further_models_layer(*pool), &Stats::model);
   chain->add(o.slice ? slice_layer(trail) : everything_layer(trail));
   chain->begin_turns();

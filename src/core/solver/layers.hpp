@@ -22,7 +22,7 @@ LayerPtr order_layer(const guard::Terms& terms, Supports& supports);
 LayerPtr offset_layer(const guard::Terms& terms, Supports& supports);
 using OnWrongAnswer = std::function<void(guard::Answer)>;
 LayerPtr confirming_layer(const guard::Terms& terms, LayerPtr doubted, OnWrongAnswer on_wrong);
-LayerPtr propagation_layer(const guard::Terms& terms, const ChainOptions& options);
+LayerPtr propagation_layer(const guard::Terms& terms, const ChainOptions& options, Stats& stats);
 LayerPtr further_models_layer(ModelPool& pool);
 LayerPtr slice_layer(Trail& trail);
 LayerPtr everything_layer(Trail& trail);

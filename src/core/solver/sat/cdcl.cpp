@@ -153,10 +153,12 @@ inline bool Cdcl::visit(Lit falsified, Watch& watch, ClauseRef& conflict) {
   if (value(lits[0]) > 0) return true;
   for (std::uint32_t i = 2; i < size; ++i) {
     if (value(lits[i]) < 0) continue;
+    visits_ += i;
     std::swap(lits[1], lits[i]);
     watches_[lits[1]].push_back({watch.clause, lits[0] & kLiteralBits, 0});
     return false;
   }
+  visits_ += size;
   imply(lits[0], watch.clause, implied_level(lits[0], watch.clause), conflict);
   return true;
 }
@@ -198,6 +200,7 @@ Cdcl::ClauseRef Cdcl::propagate_clauses() {
       Watch watch = list[i];
       if (visit(falsified, watch, conflict)) list[kept++] = watch;
     }
+    visits_ += i;
     for (; i < list.size(); ++i) list[kept++] = list[i];
     list.resize(kept);
   }

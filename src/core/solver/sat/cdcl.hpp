@@ -62,6 +62,8 @@ class Cdcl {
   /// After sat: true, false, or open, which is false.
   [[nodiscard]] bool holds(int literal) const { return value(literal) > 0; }
   [[nodiscard]] std::uint64_t assignments() const { return assignments_; }
+  /// The watches that propagation has looked at, and the further literals of their clauses.
+  [[nodiscard]] std::uint64_t visits() const { return visits_; }
 
  private:
   using Lit = std::uint32_t;  // 2·variable, +1 where negated
@@ -139,7 +141,7 @@ class Cdcl {
   std::vector<Lit> assumptions_;
   std::vector<Lit> inputs_;
   std::vector<Lit> learnt_, added_;
-  std::uint64_t assignments_ = 0;
+  std::uint64_t assignments_ = 0, visits_ = 0;
   double bump_ = 1;
   float clause_bump_ = 1;
   bool contradictory_ = false;

@@ -40,7 +40,8 @@ class Credit {
 
 class Propagation : public Layer {
  public:
-  Propagation(const guard::Terms& terms, const ChainOptions& options) : propagator_(terms) {
+  Propagation(const guard::Terms& terms, const ChainOptions& options, Stats& stats)
+      : propagator_(terms), counted_work_(&stats.counted_work) {
     // A case table answers the easy queries that would earn the credit.
     if (options.table_rows > 0) credit_.fill();
   }
@@ -51,6 +52,7 @@ class Propagation : public Layer {
     propagator_.follow(q.conjuncts);
     const bool refuted = propagator_.refutes_by_cases(q.goal, lemma_of(*q.path));
     const std::uint64_t work = propagator_.work() - before;
+    count(work, 1);
     if (!refuted) return credit_.spent(work), std::nullopt;
     credit_.rewarded(work);
     q.sent.assign(q.conjuncts.begin(), q.conjuncts.end());
@@ -59,9 +61,11 @@ class Propagation : public Layer {
 
   void refute(const Question& q, std::span<const guard::Formula> goals,
               std::vector<bool>& marks) override {
+    const std::uint64_t before = propagator_.work();
     propagator_.follow(q.conjuncts);
     for (std::size_t i = 0; i < goals.size(); ++i)
       if (!marks[i]) marks[i] = propagator_.refutes_within(goals[i], kWorkOfGlance);
+    count(propagator_.work() - before, goals.size());
   }
 
   void hint(const guard::Path& path, guard::Formula lemma) override {
@@ -70,6 +74,12 @@ class Propagation : public Layer {
   }
 
  private:
+  /// The flat rate of a goal covers the few truth values of a path without merged states.
+  void count(std::uint64_t truths, std::size_t goals) {
+    constexpr std::uint64_t kCoveredTruths = 400, kTruthsOfUnit = 40;
+    *counted_work_ += (truths - std::min(truths, kCoveredTruths * goals)) / kTruthsOfUnit;
+  }
+
   /// The last one, where the path goes on from the one that implies it.
   [[nodiscard]] guard::Formula lemma_of(const guard::Path& path) const {
     if (lemma_.is_true()) return lemma_;
@@ -77,6 +87,7 @@ class Propagation : public Layer {
   }
 
   Propagator propagator_;
+  std::uint64_t* counted_work_;
   Credit credit_;
   guard::Path lemma_path_;
   guard::Formula lemma_ = guard::yes();
@@ -84,8 +95,8 @@ class Propagation : public Layer {
 
 }  // namespace
 
-LayerPtr propagation_layer(const guard::Terms& terms, const ChainOptions& options) {
-  return std::make_unique<Propagation>(terms, options);
+LayerPtr propagation_layer(const guard::Terms& terms, const ChainOptions& options, Stats& stats) {
+  return std::make_unique<Propagation>(terms, options, stats);
 }
 
 }  // namespace heapsum::solver

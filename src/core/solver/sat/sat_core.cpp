@@ -76,13 +76,15 @@ Found SatCore::solve(const Question& q, const ModelPtr& base, std::span<const Bo
   };
   Cdcl::Objection of_proposal;
   if (objection) of_proposal = [&] { return objection(*encoding_); };
-  const std::uint64_t before = encoding_->solver().assignments();
+  const std::uint64_t before = encoding_->solver().assignments(),
+                      visited = encoding_->solver().visits();
   const Cdcl::Status status = encoding_->solver().solve(assumptions_, decided_, stop, of_proposal);
   made += encoding_->solver().assignments() - before;
-  if (status == Cdcl::Status::unsat) return {guard::Answer::unsat, {}, {}, made};
+  const std::uint64_t visits = encoding_->solver().visits() - visited;
+  if (status == Cdcl::Status::unsat) return {guard::Answer::unsat, {}, {}, made, visits};
   if (status == Cdcl::Status::stopped)
-    return {guard::Answer::unknown, {}, reason_for_stop(limits_.budget), made};
-  Found found{guard::Answer::sat, {}, {}, made};
+    return {guard::Answer::unknown, {}, reason_for_stop(limits_.budget), made, visits};
+  Found found{guard::Answer::sat, {}, {}, made, visits};
   found.values.reserve(q.unknowns.size());
   const bool keeps_integers = integers_go_with_answer();
   for (const Unknown u : q.unknowns) found.values.push_back(value(u, *known, keeps_integers));

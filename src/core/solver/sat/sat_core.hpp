@@ -37,6 +37,7 @@ struct Found {
   std::vector<std::int64_t> values;
   std::string reason;
   std::uint64_t assignments = 0;  // that the SAT core made, or could have made while it encoded
+  std::uint64_t visits = 0;       // as Cdcl::visits
 };
 
 class SatCore {

@@ -66,10 +66,13 @@ class SatLayer : public Layer {
   void lost() { first_turn_ = std::max(first_turn_ / kGrowth, kShortestTurn); }
 
   /// The work counter has a flat rate for each search, which covers the shortest. The first assignments stand for the encoding too.
+  /// In a long search, learnt clauses make each assignment visit ever more literals.
   void count(const Found& found) {
     constexpr std::uint64_t kAssignmentsOfUnit = 50, kFirst = 1000, kFirstOfUnit = 10;
-    *counted_work_ +=
-        found.assignments / kAssignmentsOfUnit + std::min(found.assignments, kFirst) / kFirstOfUnit;
+    constexpr std::uint64_t kCoveredVisits = 10'000, kVisitsOfUnit = 100;
+    *counted_work_ += found.assignments / kAssignmentsOfUnit +
+                      std::min(found.assignments, kFirst) / kFirstOfUnit +
+                      (std::max(found.visits, kCoveredVisits) - kCoveredVisits) / kVisitsOfUnit;
   }
 
   guard::Verdict verdict_of(const Question& q, const Found& found) {
