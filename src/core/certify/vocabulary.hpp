@@ -4,6 +4,7 @@
 
 #include <map>
 #include <span>
+#include <unordered_set>
 
 #include <heapsum/semantics/machine.hpp>
 
@@ -50,6 +51,8 @@ class Vocabulary {
   const syntax::Program& program;
   const semantics::Bounds bounds;
   TermTable terms;
+  /// The formulas that say that the holder of a reference is at least so deep. They are most of all terms.
+  std::unordered_set<Term> depths;
 
  private:
   Term is_of_type(Term t, syntax::Type type);

@@ -40,16 +40,19 @@ void AssertionStack::end_scope(std::size_t begun) {
 
 void AssertionStack::introduce(Term root) {
   std::vector<Term> axioms;
+  const auto define_one = [&](Term t) {
+    define(t);
+    defined_.push_back(t);
+    is_defined_[t] = true;
+    if (const Term axiom = words_.axiom(t); axiom != kTrue) axioms.push_back(axiom);
+  };
+  const auto is_done = [&](Term t) -> bool {
+    if (!is_defined_[t] && is_opaque(t)) define_one(t);
+    return is_defined_[t];
+  };
   const auto define_all = [&](Term top) {
     if (top >= is_defined_.size()) is_defined_.resize(top + 1);
-    post_order(
-        words_.terms, top, [&](Term t) -> bool { return is_defined_[t]; },
-        [&](Term t) {
-          define(t);
-          defined_.push_back(t);
-          is_defined_[t] = true;
-          if (const Term axiom = words_.axiom(t); axiom != kTrue) axioms.push_back(axiom);
-        });
+    post_order(words_.terms, top, is_done, define_one);
   };
   define_all(root);
   while (!axioms.empty()) {

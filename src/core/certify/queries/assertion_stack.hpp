@@ -33,6 +33,8 @@ class AssertionStack {
   virtual void add(Term formula) = 0;
   /// Gets the formula of the newest scope.
   virtual void assume(Term formula) { add(formula); }
+  /// True if the term is defined without its operands.
+  [[nodiscard]] virtual bool is_opaque(Term /*t*/) const { return false; }
   void forget_terms_from(std::size_t count);
 
   Vocabulary& words_;

@@ -53,13 +53,14 @@ bool Queries::has_sum(std::span<const Term> formulas) {
   return std::ranges::any_of(formulas, is_marked);
 }
 
-guard::Answer Queries::check(Numbers numbers, std::span<const Term> formulas) {
+guard::Answer Queries::check(Numbers numbers, Depths depths, std::span<const Term> formulas) {
   check_limits();
-  auto& kept = sessions_[numbers];
+  auto& kept = sessions_[{numbers, depths}];
   // Only a session that has answered is put back.
   auto session = std::exchange(kept, nullptr);
   if (!session)
-    session = std::make_unique<Z3Session>(words_, numbers, options_.budget, options_.work_of_query);
+    session = std::make_unique<Z3Session>(words_, numbers, depths, options_.budget,
+                                          options_.work_of_query);
   const guard::Answer answer = session->check(formulas);
   if (options_.max_work) counts_.work += session->take_work();
   if (answer == guard::Answer::unknown)
@@ -69,16 +70,34 @@ guard::Answer Queries::check(Numbers numbers, std::span<const Term> formulas) {
   return answer;
 }
 
+guard::Answer Queries::check_in_integers(Depths depths, std::span<const Term> formulas) {
+  const guard::Answer ordered = check(Numbers::ordered, depths, formulas);
+  if (ordered == guard::Answer::unsat || !has_sum(formulas)) return ordered;
+  return check(Numbers::linear, depths, formulas);
+}
+
+/// A query that this does not refute is asked twice, so it is given up where those are frequent or hard.
+bool Queries::is_refuted_without_depths(std::span<const Term> formulas) {
+  constexpr std::uint64_t kFewestDepths = 200, kFirstLosses = 16, kWinsOfLoss = 16;
+  if (words_.depths.size() < kFewestDepths ||
+      opaque_losses_ >= kFirstLosses + opaque_wins_ / kWinsOfLoss)
+    return false;
+  const guard::Answer answer = check_in_integers(Depths::opaque, formulas);
+  ++(answer == guard::Answer::unsat ? opaque_wins_ : opaque_losses_);
+  if (answer == guard::Answer::unknown) opaque_losses_ += kFirstLosses;
+  return answer == guard::Answer::unsat;
+}
+
 std::optional<semantics::InputHeap> Queries::solve(std::span<const Term> formulas) {
   if (options_.max_work) charge_terms(formulas);
   try {
-    if (check(Numbers::ordered, formulas) == guard::Answer::unsat) return std::nullopt;
-    if (has_sum(formulas) && check(Numbers::linear, formulas) == guard::Answer::unsat)
+    if (is_refuted_without_depths(formulas) ||
+        check_in_integers(Depths::exact, formulas) == guard::Answer::unsat)
       return std::nullopt;
-    const guard::Answer answer = check(Numbers::exact, formulas);
+    const guard::Answer answer = check(Numbers::exact, Depths::exact, formulas);
     if (answer == guard::Answer::unknown) throw NoAnswer();
     if (answer == guard::Answer::unsat) return std::nullopt;
-    return sessions_.at(Numbers::exact)->input();
+    return sessions_.at({Numbers::exact, Depths::exact})->input();
   } catch (const z3::exception& e) {
     check_limits();
     throw Undecided(std::string("Z3 failed: ") + e.msg());

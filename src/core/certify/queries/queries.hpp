@@ -30,7 +30,9 @@ class Queries {
  private:
   void charge_terms(std::span<const Term> formulas);
   bool has_sum(std::span<const Term> formulas);
-  guard::Answer check(Numbers numbers, std::span<const Term> formulas);
+  guard::Answer check(Numbers numbers, Depths depths, std::span<const Term> formulas);
+  guard::Answer check_in_integers(Depths depths, std::span<const Term> formulas);
+  bool is_refuted_without_depths(std::span<const Term> formulas);
   std::optional<semantics::InputHeap> solve(std::span<const Term> formulas);
 
   Vocabulary& words_;
@@ -40,7 +42,8 @@ class Queries {
   std::unordered_set<std::uint64_t> asked_;
   std::unordered_map<Term, std::uint32_t> nested_cases_;  // of the terms that were charged
   std::unordered_map<Term, bool> has_sum_;
-  std::map<Numbers, std::unique_ptr<Z3Session>> sessions_;
+  std::map<std::pair<Numbers, Depths>, std::unique_ptr<Z3Session>> sessions_;
+  std::uint64_t opaque_wins_ = 0, opaque_losses_ = 0;
   std::unique_ptr<Script> script_;
 };
 

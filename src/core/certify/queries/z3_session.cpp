@@ -17,10 +17,11 @@ constexpr std::uint64_t kZ3StepsOfWork = 2;
 
 }  // namespace
 
-Z3Session::Z3Session(Vocabulary& vocabulary, Numbers numbers, const Budget& budget,
+Z3Session::Z3Session(Vocabulary& vocabulary, Numbers numbers, Depths depths, const Budget& budget,
                      std::uint64_t work_of_query)
     : AssertionStack(vocabulary),
       numbers_(numbers),
+      depths_(depths),
       solver_(solver::Z3Solvers::incremental(context_)),
       references_(context_.uninterpreted_sort("Ref")),
       classes_(context_.uninterpreted_sort("Class")),
@@ -68,9 +69,11 @@ void Z3Session::define(Term t) {
 
 void Z3Session::translate(Term t) {
   const Node& n = words().terms[t];
+  const bool is_name =
+      t == kNull || n.kind == Kind::parameter || n.kind == Kind::object || is_opaque(t);
   z3::expr_vector operands(context_);
-  for (const Term operand : n.operands) operands.push_back(translated_.at(operand));
-  const bool is_name = t == kNull || n.kind == Kind::parameter || n.kind == Kind::object;
+  if (!is_name)
+    for (const Term operand : n.operands) operands.push_back(translated_.at(operand));
   translated_.emplace(t, is_name ? context_.constant(('t' + std::to_string(t)).c_str(), sort_of(n))
                                  : applied(n, operands));
 }

@@ -14,11 +14,13 @@ namespace heapsum::certify {
 /// model gives an ordered one, so `unsat` carries over. Z3 refutes a cycle of comparisons far faster without bit vectors.
 /// linear: the same, with the ranges of the types and the operations of linear_integers.hpp. It is for long sums.
 enum class Numbers : std::uint8_t { ordered, linear, exact };
+/// opaque: each formula of Vocabulary::depths is a boolean of its own, so only `unsat` carries over. Few claims depend on them.
+enum class Depths : std::uint8_t { opaque, exact };
 
 /// After the answer `unknown` or an exception, the session must not be used again.
 class Z3Session final : AssertionStack {
  public:
-  Z3Session(Vocabulary& vocabulary, Numbers numbers, const Budget& budget,
+  Z3Session(Vocabulary& vocabulary, Numbers numbers, Depths depths, const Budget& budget,
             std::uint64_t work_of_query);
 
   guard::Answer check(std::span<const Term> formulas);
@@ -32,6 +34,9 @@ class Z3Session final : AssertionStack {
   void pop(std::size_t scopes) override { solver_.pop(static_cast<unsigned>(scopes)); }
   void define(Term t) override;
   void add(Term formula) override { solver_.add(translated_.at(formula)); }
+  [[nodiscard]] bool is_opaque(Term t) const override {
+    return depths_ == Depths::opaque && words().depths.contains(t);
+  }
 
   void translate(Term t);
   z3::sort sort_of(const Node& n);
@@ -42,6 +47,7 @@ class Z3Session final : AssertionStack {
   std::int64_t value_in(const z3::model& model, Term t);
 
   Numbers numbers_;
+  Depths depths_;
   solver::Context owner_;
   z3::context& context_ = *owner_;
   z3::solver solver_;

@@ -98,8 +98,10 @@ Term InputBounds::is_deep(std::size_t i, std::uint32_t depth) {
       else
         wanted.emplace_back(y, rest);
     }
-    if (wanted.back().first == x)
-      one.deep.emplace(least, terms_.all({is_fresh(x), terms_.any(holders)}));
+    if (wanted.back().first != x) continue;
+    const Term fresh = is_fresh(x), has_deep_holder = terms_.any(holders);
+    if (holders.size() > 1 && has_deep_holder > kFalse) words_.depths.insert(has_deep_holder);
+    one.deep.emplace(least, terms_.all({fresh, has_deep_holder}));
   }
   return seen_[i].deep.at(depth);
 }
