@@ -36,7 +36,8 @@ struct RunCost {
 RunCost cost_of(const report::Tail& tail) {
   const report::Stats& stats = tail.stats;
   constexpr double kStep = 0.04, kQuery = 0.25, kSplit = 0.45, kCases = 0.25, kSearch = 10,
-                   kIntegers = 2000, kUndecided = kBriefEffort * kWorkOfEffort;
+                   kGuess = 200, kAliasesOfSearch = 8, kIntegers = 2000,
+                   kUndecided = kBriefEffort * kWorkOfEffort;
   const auto sum = [](const auto& counts, std::initializer_list<const char*> names) {
     double all = 0;
     for (const char* name : names) all += static_cast<double>(report::count_of(counts, name));
@@ -45,14 +46,19 @@ RunCost cost_of(const report::Tail& tail) {
   // A limit may have cut the last query short.
   const double undecided =
       std::max(sum(stats.queries, {"unknown"}) - (tail.complete() ? 0 : 1), 0.0);
+  const double searches = sum(stats.queries, {"sat", "orders", "parts"});
+  const double sums =
+      kGuess * sum(stats.parts, {"guessed"}) + kIntegers * sum(stats.parts, {"integers"});
+  // Each alias gives the tests on sums another form. Where the aliases far outnumber the searches, they have caused them.
+  const double sums_of_aliases =
+      sum(stats.splits, {"alias"}) > kAliasesOfSearch * searches ? sums : 0;
   return {
       .steps = kStep * static_cast<double>(stats.steps),
       .queries = kQuery * sum(stats.queries, {"total"}),
-      .aliases =
-          kSplit * sum(stats.splits, {"alias", "depth"}) + kCases * sum(stats.queries, {"cases"}),
+      .aliases = kSplit * sum(stats.splits, {"alias", "depth"}) +
+                 kCases * sum(stats.queries, {"cases"}) + sums_of_aliases,
       .other_splits = kSplit * sum(stats.splits, {"read over write", "select", "atom", "implied"}),
-      .numbers = kSearch * sum(stats.queries, {"sat", "orders", "parts"}) +
-                 kIntegers * sum(stats.parts, {"integers"}) +
+      .numbers = kSearch * searches + sums - sums_of_aliases +
                  kWorkOfZ3 * (sum(stats.queries, {"z3"}) + sum(stats.parts, {"z3", "ranges"})) +
                  kUndecided * (undecided + sum(stats.parts, {"unknown"}))};
 }
@@ -225,7 +231,7 @@ std::string hint_by_trials(const Task& task, const report::Tail& tail) {
   constexpr double kSlow = 300'000;
   const RunCost cost = cost_of(tail);
   const bool is_limited = is_stopped_by_limit(tail);
-  // No option makes arithmetic easier.
+  // No option makes other arithmetic easier.
   if (task.input || task.unfolded || (!is_limited && (!tail.complete() || cost.total() < kSlow)) ||
       2 * cost.numbers > cost.total())
     return {};
