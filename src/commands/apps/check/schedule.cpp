@@ -10,6 +10,7 @@
 #include <heapsum/attempts/ladder.hpp>
 #include <heapsum/task/scheduler.hpp>
 
+#include "any_depth.hpp"
 #include "java/reached.hpp"
 #include "keeping/verdicts.hpp"
 #include "passes.hpp"
@@ -193,43 +194,63 @@ class Checker {
   CheckedMethod within_given(std::size_t at, task::Rung given) {
     // The only method gets the whole budget in its first turn.
     if (checked_.size() > 1) given.how.budget.bookmark = &carried_[at].bookmark;
+    std::optional<AnyDepthRace> race;
+    if (settings_.raised.heaps) race.emplace();
     Ladder ladder =
-        ladder_of(at, std::move(given), {.may_merge = settings_.may_merge}, Until::defect);
+        ladder_of(at, std::move(given), {.may_merge = settings_.may_merge}, Until::defect, race);
     carried_[at].is_first = true;
     CheckedMethod m = ladder.first();
     m.work = ladder.spent();
     return m;
   }
 
-  Ladder ladder_of(std::size_t at, task::Rung given, task::Leeway leeway, Until until) {
-    const auto attempt = [this, at, paused = CheckedMethod{}](const task::Rung& rung) mutable {
-      Carried& carried = carried_[at];
-      CheckedMethod m = shared_.attempt(at, rung.how, rung.deadline,
-                                        {.accepted = settings_.accepted,
-                                         .rounds = settings_.rounds,
-                                         .shown = carried.shown,
-                                         .most = rung.most,
-                                         .is_first = std::exchange(carried.is_first, false)});
-      carried.shown = m.is_late ? std::nullopt : m.shown;
-      m.table.options().max_paths = settings_.how.budget.max_paths;
-      carried.is_timed |= m.is_late;
+  CheckedMethod on_rung(std::size_t at, const task::Rung& rung) {
+    Carried& carried = carried_[at];
+    CheckedMethod m = shared_.attempt(at, rung.how, rung.deadline,
+                                      {.accepted = settings_.accepted,
+                                       .rounds = settings_.rounds,
+                                       .shown = carried.shown,
+                                       .most = rung.most,
+                                       .is_first = std::exchange(carried.is_first, false)});
+    carried.shown = m.is_late ? std::nullopt : m.shown;
+    m.table.options().max_paths = settings_.how.budget.max_paths;
+    carried.is_timed |= m.is_late;
+    return m;
+  }
+
+  CheckedMethod raced(std::size_t at, CheckedMethod paused, task::Rung rung, AnyDepthRace& race) {
+    rung.how.budget.max_paths = settings_.how.budget.max_paths;
+    return race.after_turn(
+        std::move(paused), std::move(rung),
+        [&](const task::Rung& rival) { return on_rung(at, rival); },
+        [&](const CheckedMethod& m) { return is_decided(m, Until::defect); });
+  }
+
+  Ladder ladder_of(std::size_t at, task::Rung given, task::Leeway leeway, Until until,
+                   std::optional<AnyDepthRace> race = {}) {
+    const auto attempt = [this, at, race,
+                          paused = CheckedMethod{}](const task::Rung& rung) mutable {
       // The search that goes on from a pause may be stopped before it has caught up.
-      go_on_with(std::move(m), paused);
-      m = std::exchange(paused, {});
+      go_on_with(on_rung(at, rung), paused);
+      CheckedMethod m = std::exchange(paused, {});
+      if (race && m.is_paused && m.is_stopped()) m = raced(at, std::move(m), rung, *race);
       if (rung.how.budget.max_paths && m.is_stopped() && m.has_defect()) paused = m;
       return m;
     };
     const auto judge = [this, until](const CheckedMethod& m) {
       const report::MethodCheck& c = m.table.search().value().row;
-      return task::Foothold{
-          m.table.verdict() == Verdict::safe || (until == Until::defect && is_violated(m)),
-          m.is_stopped(),
-          is_open(m) ? m.left_out_by() : task::BoundKinds{},
-          c.options,
-          c.complete + c.cut + c.excluded,
-          m.is_paused && m.is_stopped()};
+      return task::Foothold{is_decided(m, until),
+                            m.is_stopped(),
+                            is_open(m) ? m.left_out_by() : task::BoundKinds{},
+                            c.options,
+                            c.complete + c.cut + c.excluded,
+                            m.is_paused && m.is_stopped()};
     };
     return {std::move(given), std::move(leeway), attempt, judge};
+  }
+
+  [[nodiscard]] bool is_decided(const CheckedMethod& m, Until until) const {
+    return m.table.verdict() == Verdict::safe || (until == Until::defect && is_violated(m));
   }
 
   [[nodiscard]] bool is_java() const { return targets_.list().java != nullptr; }
