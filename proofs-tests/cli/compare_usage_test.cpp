@@ -112,7 +112,7 @@ TEST_F(ComparePlotDrawn, HasAxesALegendAndATitle) {
   EXPECT_EQ(run.err, "");
   EXPECT_TRUE(has(run.out, "compared lazy and summary")) << run.out;
   const std::string shown = texts(file.name());
-  for (const char* text : {"\nk\n", "\nwall-clock seconds\n", "\ncomplete paths\n", "\nlazy\n",
+  for (const char* text : {"\nk\n", "\nprocessor seconds\n", "\ncomplete paths\n", "\nlazy\n",
                            "\nsummary\n", "List.both in examples/lists/contains.javalite"})
     EXPECT_TRUE(has(shown, text)) << text << " is not in " << shown;
   EXPECT_FALSE(has(shown, "stopped early")) << shown;

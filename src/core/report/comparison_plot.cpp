@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The curves of a comparison, as figure 2 of [ehs] has them: a script for gnuplot that draws a picture
-// with two panels for each program, seconds and paths against k, one line a mode. Where a row was stopped, the line
+// with two panels for each program, processor seconds and paths against k, one line a mode. Where a row was stopped, the line
 // goes on, dashed, to an open end at what was found till then.
 #include <algorithm>
 #include <cmath>
@@ -34,10 +34,10 @@ struct Panel {
   double (*figure)(const Figures&);
 };
 
-double seconds(const Figures& f) { return f.stats.seconds; }
+double seconds(const Figures& f) { return f.cpu_seconds; }
 double paths(const Figures& f) { return static_cast<double>(f.stats.complete); }
 
-constexpr Panel kPanels[] = {{"wall-clock seconds", seconds}, {"complete paths", paths}};
+constexpr Panel kPanels[] = {{"processor seconds", seconds}, {"complete paths", paths}};
 /// Told apart by people who do not see all colours, too [Okabe and Ito 2008].
 struct Pen {
   const char* colour;

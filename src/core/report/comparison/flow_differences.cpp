@@ -2,6 +2,7 @@
 // Explains why policies found different numbers of flows. Lazy and summary must agree at every bound on the heap (design S11).
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 
 #include <fmt/format.h>
@@ -62,26 +63,30 @@ std::map<std::uint32_t, RowsAtBound> comparable_rows(const Comparison& compariso
 }
 
 /// Equal counts of flows do not rule this out, and a row that was stopped has no count to compare.
-std::string note_on_coverage(const Comparison& c) {
-  std::map<std::uint32_t, RowsAtBound> by_k;
-  for (const ComparisonRow& row : c.rows)
-    if (row.figures) by_k[row.k].push_back(&row);
-  std::vector<std::string> bounds;
+std::string note_on_coverage(Comparisons all) {
+  std::set<std::uint32_t> bounds;
   std::set<std::string> late;
-  for (const auto& [k, rows] : by_k) {
-    const auto is_bounded = [](const ComparisonRow* row) { return row->figures->meets_heap_bound; };
-    if (std::ranges::none_of(rows, is_bounded) || std::ranges::none_of(rows, discovers_late) ||
-        std::ranges::all_of(rows, discovers_late))
-      continue;
-    bounds.push_back(k_text(k));
-    for (const ComparisonRow* row : rows)
-      if (discovers_late(row)) late.insert(row->name());
+  for (const Comparison& c : all) {
+    std::map<std::uint32_t, RowsAtBound> by_k;
+    for (const ComparisonRow& row : c.rows)
+      if (row.figures) by_k[row.k].push_back(&row);
+    for (const auto& [k, rows] : by_k) {
+      const auto is_bounded = [](const ComparisonRow* row) {
+        return row->figures->meets_heap_bound;
+      };
+      if (std::ranges::none_of(rows, is_bounded) || std::ranges::none_of(rows, discovers_late) ||
+          std::ranges::all_of(rows, discovers_late))
+        continue;
+      bounds.insert(k);
+      for (const ComparisonRow* row : rows)
+        if (discovers_late(row)) late.insert(row->name());
+    }
   }
   if (bounds.empty()) return {};
   return fmt::format(
       "a bound on the input heap applied at k {}: {} may cover fewer flows there, so the paths "
       "and times may be those of a smaller problem (D15 in docs/reference/semantics.md)",
-      fmt::join(bounds, ", "), fmt::join(late, " and "));
+      fmt::join(std::views::transform(bounds, k_text), ", "), fmt::join(late, " and "));
 }
 
 std::vector<std::string> flow_differences(const Comparison& comparison) {

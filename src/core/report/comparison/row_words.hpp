@@ -19,8 +19,8 @@ std::string limits_of_rows(const Comparison& c);
 std::string configuration_of(const Comparison& c, const ComparisonRow& row);
 /// Returns a line for the shared options, if any were given, and one that defines each column.
 std::vector<std::string> configuration_notes(const Comparison& c);
-/// Says at which k a bound on the heap has applied to lazier or lazier# beside another policy; empty if at none. In
-/// flow_differences.cpp.
-std::string note_on_coverage(const Comparison& c);
+/// Says at which k a bound on the heap has applied to lazier or lazier# beside another policy; empty if at none. One note
+/// serves all programs. In flow_differences.cpp.
+std::string note_on_coverage(Comparisons all);
 
 }  // namespace heapsum::report

@@ -55,8 +55,6 @@ void add_side_by_side(const Comparison& c, const SideBySide::Cells& names, SideB
   for (const std::string& difference : flow_differences(c))
     table.notes.push_back(
         fmt::format("Flows differ in {}, {}", fmt::join(names, ", "), difference));
-  if (const std::string note = note_on_coverage(c); !note.empty())
-    table.notes.push_back(fmt::format("In {}, {}.", fmt::join(names, ", "), note));
 }
 
 bool has_unfinished_row(const Comparison& c) {
@@ -90,11 +88,17 @@ SideBySide side_by_side(Comparisons all) {
     table.measures.emplace_back("estimate");
     table.notes.emplace_back(kEstimateNote);
   }
+  std::vector<std::string> bounded;
   for (const Comparison& c : all) {
     SideBySide::Cells names{program_label(c, all)};
     if (has_scope) names.push_back(scope_text(c));
     add_side_by_side(c, names, table);
+    if (!note_on_coverage({&c, 1}).empty())
+      bounded.push_back(fmt::format("{}", fmt::join(names, ", ")));
   }
+  if (!bounded.empty())
+    table.notes.push_back(
+        fmt::format("In {}, {}.", fmt::join(bounded, "; "), note_on_coverage(all)));
   return table;
 }
 

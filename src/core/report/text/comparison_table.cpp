@@ -10,6 +10,7 @@
 
 #include <heapsum/base/memory.hpp>
 #include <heapsum/report/comparison.hpp>
+#include <heapsum/report/statements.hpp>
 
 #include <heapsum/report/text/text_layout.hpp>
 #include "comparison/estimate_words.hpp"
@@ -243,37 +244,40 @@ std::string modes_text(const Comparison& c) {
 }
 
 /// Do the modes that finished agree on the number of flows? Where not: "k 2: 6 by lazier, …".
-void write_flows(const Comparison& c, std::ostream& out) {
+void add_flows(const Comparison& c, Statements& all) {
   const bool compared =
       std::ranges::any_of(comparable_rows(c), [](const auto& at) { return at.second.size() > 1; });
   if (const std::vector<std::string> differences = flow_differences(c); !differences.empty()) {
-    out << "not all modes found equally many flows:\n";
-    for (const std::string& line : differences)
-      out << fmt::format("  - {}\n", fmt::join(filled(line, kLineWidth - 4), "\n    "));
+    all.push_back({"not all modes found equally many flows:"});
+    for (const std::string& line : differences) all.push_back(signed_item('-', line));
   } else if (compared) {
-    out << "modes that finished at the same k found equally many flows\n";
+    all.push_back({"modes that finished at the same k found equally many flows"});
   }
-  for (const std::string& line : filled(note_on_coverage(c), kLineWidth)) out << line << '\n';
+  if (std::string note = note_on_coverage({&c, 1}); !note.empty())
+    all.push_back({std::move(note), "", 2});
   for (const ComparisonColumn& column : c.columns)
     if (!column.keeps_flows)
-      out << fmt::format("the flows of {} are not compared, because its options may change them\n",
-                         column.name);
+      all.push_back({fmt::format(
+          "the flows of {} are not compared, because its options may change them", column.name)});
 }
 
-void write_conclusion(const Comparison& c, std::ostream& out) {
+}  // namespace
+
+Statements conclusion_of(const Comparison& c) {
   const auto finished = static_cast<std::size_t>(
       std::ranges::count(c.rows, Status::finished, &ComparisonRow::status));
+  Statements all;
   if (std::any_of(c.rows.begin(), c.rows.end(), was_stopped))
-    out << "\n≥: found before the row was stopped; all of it is at least that much\n";
+    all = {{}, {"≥: found before the row was stopped; all of it is at least that much"}};
   const std::string count =
       finished == c.rows.size()
           ? (finished == 1 ? "the row finished" : fmt::format("all {} rows finished", finished))
           : fmt::format("{} of {} finished", finished, counted(c.rows.size(), "row"));
-  out << fmt::format("\ncompared {} at {}: {}\n", modes_text(c), ks_text(c), count);
-  write_flows(c, out);
+  all.emplace_back();
+  all.push_back({fmt::format("compared {} at {}: {}", modes_text(c), ks_text(c), count)});
+  add_flows(c, all);
+  return all;
 }
-
-}  // namespace
 
 void write_text(const Comparison& c, std::ostream& out) {
   out << fmt::format("{} in {}\n{}, {}\n", c.entry, c.file, modes_text(c), bounds_text(c));
@@ -281,7 +285,7 @@ void write_text(const Comparison& c, std::ostream& out) {
   out << '\n';
   write_costs(c, out);
   write_estimates(c, out);
-  write_conclusion(c, out);
+  write_statements(conclusion_of(c), out);
 }
 
 void write_stages(Comparisons all, std::ostream& out) {
