@@ -86,6 +86,8 @@ class Expander {
   };
   struct FieldSources {
     guard::Place place;
+    Moment moment = Moment::now;
+    bool are_restored = true;  // each write among them stores what its field held at entry
     std::vector<Source> all{};
     std::vector<Fact> missed{};
     std::set<TermId> bases{};
@@ -187,8 +189,14 @@ class Expander {
     const ClassId of(place.access->owner);
     const FieldSlot f(place.access->slot);
     const syntax::Type type = syntax::field(program_, of, f).type.resolved;
-    FieldSources sources{.place = place, .missed = {{Fact::Form::is, place.base, place.base}}};
+    const FieldSources none{
+        .place = place, .moment = moment_, .missed = {{Fact::Form::is, place.base, place.base}}};
+    FieldSources sources = none;
     if (moment_ == Moment::now) add_writes(sources);
+    if (!sources.all.empty() && sources.are_restored) {
+      sources = none;
+      sources.moment = Moment::entry;
+    }
     if (type.is_reference()) return reference_in(sources, type);
     Value value = sources.is_decided() ? value_of(view_, sources.all.back().value)
                                        : primitive_at_entry(l, sources, type);
@@ -244,11 +252,24 @@ class Expander {
     return true;
   }
 
+  bool restores(const guard::Write& write) {
+    const auto first = [&](const guard::Content& value) {
+      const auto* t = std::get_if<TermId>(&value);
+      return t != nullptr ? guard::Content(targets_.representative(*t)) : value;
+    };
+    return std::ranges::any_of(view_.log(write.place.access->field).reads, [&](const auto& read) {
+      return read.place.after == guard::kAtEntry &&
+             first(read.place.base) == first(write.place.base) &&
+             first(read.value) == first(write.value);
+    });
+  }
+
   void add_writes(FieldSources& sources) {
     for (guard::WriteId w = view_.log(sources.place.access->field).last();
          w != guard::kAtEntry && !sources.is_decided(); w = view_.before(w)) {
       const guard::Write& write = view_.write(w);
       if (!add_source(sources, write.place.base, write.value)) continue;
+      sources.are_restored = sources.are_restored && restores(write);
       sources.place.after = std::max(sources.place.after, w);
       sources.missed.push_back({Fact::Form::apart, sources.place.base, write.place.base});
     }
@@ -260,10 +281,11 @@ class Expander {
     const auto& reads = view_.log(sources.place.access->field).reads;
     for (const auto& read : reads)
       if (targets_.representative(read.place.base) == holder &&
-          (moment_ == Moment::now || read.place.after == guard::kAtEntry))
+          (sources.moment == Moment::now || read.place.after == guard::kAtEntry))
         add_source(sources, read.place.base, read.value);
     for (const auto& read : reads) {
-      if (!add_source(sources, read.place.base, read.value) || moment_ == Moment::now) continue;
+      if (!add_source(sources, read.place.base, read.value) || sources.moment == Moment::now)
+        continue;
       Source& source = sources.all.back();
       std::erase_if(source.targets, [&](TermId y) {
         return location_of(view_, y).is_object() && !location_of(view_, y).is_input();
