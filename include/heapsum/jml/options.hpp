@@ -30,4 +30,11 @@ struct Supposed {
   std::string type, condition;
 };
 
+/// The method of a source that a question (syntax/question.hpp) is about.
+struct Asked {
+  std::string type, method;  // "Outer$Inner", "m"; a constructor is "<init>"
+  std::size_t parameters = 0;
+  std::uint32_t line = 0;  // one of its code, which tells it from its overloads
+};
+
 }  // namespace heapsum::jml

@@ -150,6 +150,10 @@ struct Options {
 Result<std::vector<Woven>, std::string> weave(const std::vector<Source>& sources,
                                               const Options& options);
 
+/// Weaves only a question, which is the last file of the source, and leaves the contracts out. Fails as `weave` does.
+Result<Woven, std::string> weave_question(const Source& source, const Asked& asked,
+                                          const Options& options);
+
 /// The types that a source may take from other sources, as paths below a source root: "p/q/C".
 struct Uses {
   std::string package;  // "p/q", or empty

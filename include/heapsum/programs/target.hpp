@@ -18,6 +18,7 @@
 #include <heapsum/programs/wanted.hpp>
 #include <heapsum/report/front_end.hpp>
 #include <heapsum/syntax/ast.hpp>
+#include <heapsum/syntax/question.hpp>
 
 namespace heapsum::programs {
 
@@ -44,6 +45,7 @@ struct Target {
   std::chrono::steady_clock::duration took{};  // to compile and lower a Java program
   Purpose purpose = Purpose::run;              // of a Java program
   std::string encoding{};                      // of the source of a Java program
+  std::optional<syntax::Question> question{};
 
   /// Returns the source language of the program. The target must outlive it.
   [[nodiscard]] std::shared_ptr<const report::FrontEnd> front_end() const;

@@ -54,6 +54,7 @@ struct Wanted {
   std::vector<std::string> named_classes{};
   bool assumes_tree = false;  // --assume-tree
   OfLanguage options{};       // without a language, only Javalite is read
+  std::string question{};     // the expression of --where
 };
 
 /// Foo.class, Foo.java, or the name of a class, p.Foo, where there is no file of that name.

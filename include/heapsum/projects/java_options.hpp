@@ -27,7 +27,8 @@ struct JavaOptions {
   bool all_classes = false;     // of a file of Java, where neither an entry nor a class is named
   std::vector<std::string> include{}, exclude{};  // patterns of packages, classes and methods
   lower::InputUse input_use = lower::InputUse::symbolic;
-  bool has_lawful_elements = false;  // --elements lawful
+  bool has_lawful_elements = false;   // --elements lawful
+  std::optional<jml::Asked> asked{};  // Wanted::question is woven into the source, and no contract
 };
 
 /// Lets the program be Java, with the default options. Options that it has already stay.

@@ -230,6 +230,18 @@ struct FoldedCall {
 /// "ok(this.root.left, null) = true, up to 2 levels"
 std::string shown(const FoldedCall& call);
 
+/// The reason why `run --where` lists a path: its witness makes the expression true, or that is left open.
+struct Answer {
+  std::string open_because{};  // empty: the expression can hold
+
+  [[nodiscard]] bool is_open() const { return !open_because.empty(); }
+};
+
+/// The paths that have an Answer, whether they are shown or not.
+struct AnswerCounts {
+  std::uint64_t holds = 0, open = 0;  // of the complete paths
+};
+
 struct PathFinding {
   std::uint64_t number = 0;  // from 1, depth first
   OutcomeKind outcome = OutcomeKind::returned;
@@ -253,6 +265,7 @@ struct PathFinding {
   std::vector<FoldedCall> folded{};
   std::optional<PathExample> example{};       // with Formulas::illustrated
   std::optional<BindingBound> left_out_by{};  // after task::LargerInputs::mark
+  std::optional<Answer> answer{};
 };
 
 struct Options {
@@ -312,6 +325,7 @@ struct Head {
   std::string tool_version, solver_version;
   std::string file, entry;  // entry: "C.m"
   Options options;
+  std::string question{};  // the expression of --where
 };
 
 /// What is known after the last path.
@@ -320,6 +334,7 @@ struct Tail {
   std::vector<std::string> reasons;  // why not everything is covered, one sentence each
   Stats stats;
   std::string sets{};  // of a summary: task::sets_in_use
+  std::optional<AnswerCounts> answers{};
   /// Nothing was left unexplored; bounds may still have cut paths.
   [[nodiscard]] bool complete() const { return stop == explore::Stop::finished; }
 };

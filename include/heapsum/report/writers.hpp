@@ -9,7 +9,9 @@
 #include <cstdint>
 #include <memory>
 #include <ostream>
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include <heapsum/base/result.hpp>
@@ -64,6 +66,9 @@ class Writer {
   virtual void open(const Head& head) = 0;
   /// Before the bytes of a path.
   virtual void before(const RenderedPath& path) = 0;
+  /// Writes those bytes. Unless it is overridden, it puts the number into their gaps.
+  virtual void write_path(std::string_view bytes, std::span<const std::uint32_t> number_at,
+                          std::uint64_t number);
   virtual void close(const Head& head, const Tail& tail) = 0;
 
   std::ostream& out_;
@@ -79,6 +84,8 @@ struct TextStyle {
 };
 
 std::unique_ptr<Writer> make_text_writer(const TextStyle& style, std::ostream& out);
+/// One line for each path, with the tests in which it differs from the path before.
+std::unique_ptr<Writer> make_brief_text_writer(const TextStyle& style, std::ostream& out);
 /// One object, schema: docs/findings.schema.json; described in docs/reference/formats.md.
 std::unique_ptr<Writer> make_json_writer(std::ostream& out);
 /// The same without decisions and graphs. Only a complete path that has no writes in its place has a heap.

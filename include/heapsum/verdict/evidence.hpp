@@ -34,6 +34,7 @@ struct Searched {
     report::OutcomeKind kind{};
     report::PlaceInSource where{};
     bool is_reached = false;
+    bool is_called = true;  // the entry may call the method that has it
   };
 
   report::MethodCheck row{};  // the entry, the bounds and the numbers of paths

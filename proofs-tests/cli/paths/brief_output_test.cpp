@@ -41,8 +41,9 @@ TEST(BriefJson, AloneMayLackTheDecisionsByTheSchema) {
   EXPECT_NE(JsonSchema("findings.schema.json").complaint(brief), "");
 }
 
-TEST(BriefJson, IsIgnoredWithAWarningForText) {
-  EXPECT_TRUE(says(heapsum({"run", kTree, "--k", "1", "--brief"}), "no report is in JSON"));
+TEST(BriefJson, IsRefusedForDot) {
+  EXPECT_TRUE(says(heapsum({"run", kTree, "--k", "1", "--brief", "--format", "dot"}),
+                   "no report is text or JSON"));
 }
 
 TEST(NotExcluded, KeepsTheOtherPathsWithTheirNumbersOnAnyNumberOfThreads) {

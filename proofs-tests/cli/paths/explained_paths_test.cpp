@@ -99,15 +99,15 @@ TEST(LongHeaps, GiveWayToAnInputWithoutAliasesAndItsFinalHeap) {
   EXPECT_TRUE(says(run,
                    "  heap     too long to show for all inputs; -v shows it\n"
                    "  example  one input that takes this path\n"
-                   "           i: 0\n"
-                   "           a     N  next: obj1, prev: null, n: 0\n"
-                   "           b     N  next: null, prev: obj2, n: 0\n"
-                   "           obj1  N  next: null, prev: null, n: 0\n"
-                   "           obj2  N  next: null, prev: null, n: 0\n"
+                   "           i: 10\n"
+                   "           a     N  next: obj1, prev: null, n: 20\n"
+                   "           b     N  next: null, prev: obj2, n: 30\n"
+                   "           obj1  N  next: null, prev: null, n: 40\n"
+                   "           obj2  N  next: null, prev: null, n: 50\n"
                    "  final    the heap that it leaves\n"
                    "           result: 0\n"
-                   "           a  N  next: b, prev: null, n: 0\n"
-                   "           b  N  next: null, prev: a, n: 0\n"))
+                   "           a  N  next: b, prev: null, n: 20\n"
+                   "           b  N  next: null, prev: a, n: 30\n"))
       << run.out;
   const ToolRun verbose = run_of(kRelink, {"-v"});
   EXPECT_FALSE(says(verbose, "example") || says(verbose, "too long")) << verbose.out;

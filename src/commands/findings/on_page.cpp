@@ -4,6 +4,7 @@
 
 #include <heapsum/report/describe/closed_condition.hpp>
 #include <heapsum/report/json/json_parts.hpp>
+#include "text/check_conclusion.hpp"
 #include "text/folded_defects.hpp"
 
 namespace heapsum::report {
@@ -42,6 +43,7 @@ void add_to(Page& page, const CheckFindings& findings, const std::vector<PageTes
     }
   page.add_json("folds", text_of(folds_of(findings)));
   page.add_json("check", json_of(shown));
+  page.add_json("statements", json_of_statements(conclusion_of(findings, {}, Brevity::none)));
   nlohmann::json all = nlohmann::json::array();
   for (const PageTest& test : tests) all.push_back({{"file", test.file}, {"text", test.text}});
   page.add_json("tests", text_of(all));

@@ -46,10 +46,13 @@ std::unique_ptr<report::Writer> path_writer(const options::Run& options,
   if (to.kind == options::Format::json)
     return options.is_brief ? report::make_brief_json_writer(out) : report::make_json_writer(out);
   if (to.kind == options::Format::dot) return report::make_dot_writer(out);
-  return report::make_text_writer({.color = in_color(options.color, to.file),
-                                   .show_stats = options.stats,
-                                   .verbose = options.verbose},
-                                  out);
+  const report::TextStyle style{.color = in_color(options.color, to.file),
+                                .show_stats = options.stats,
+                                .verbose = options.verbose};
+  const bool has_json = std::ranges::contains(all_reports(options), options::Format::json,
+                                              &options::Report<options::Format>::kind);
+  return options.is_brief && !has_json ? report::make_brief_text_writer(style, out)
+                                       : report::make_text_writer(style, out);
 }
 
 std::ostream& noting_signal(std::ostream& out) {

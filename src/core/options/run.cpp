@@ -12,6 +12,7 @@ namespace {
 constexpr const char* kRunExamples = R"(Examples:
   heapsum run list.javalite                        show every path with its condition and writes
   heapsum run list.javalite --k 5 -q               show only the totals
+  heapsum run list.javalite --where '(not result)' show the paths that can return false
   heapsum run list.javalite --mode lazy --stats    use lazy initialization, and show statistics
   heapsum run list.javalite --path 4 --format dot | dot -Tsvg > path.svg
 
@@ -82,13 +83,17 @@ void add_exploration(CLI::App& run, Run& into) {
   add_sets(run, into.how);
   add_invariant(run, into.how);
   add_tree(run, into.what);
+  run.add_flag_callback(
+      "--keeps", [&into] { into.what.keeps.emplace(); },
+      "In concrete mode, assert the invariants of --assume-method again afterwards. This replays a "
+      "counterexample of check --keeps");
   add_contracts(run, into.what);
   add_whole(run, "--max-paths", into.how.budget.max_paths, "Stop after N paths",
             {0, kGreatestCount});
   add_whole(run, "-j,--jobs", into.how.jobs,
             "Explore with N threads; the result is the same. One thread is used with "
-            "--max-paths, --max-work, --path, --paths first, --trace, --merge all, --format html, "
-            "--report",
+            "--max-paths, --max-work, --path, --paths first, --where, --trace, --merge all, "
+            "--format html, --report",
             kJobs);
   add_text(run, "--heap", into.heap,
            "Read the input of concrete mode from FILE, in the form that --witness prints", "FILE");
@@ -131,9 +136,15 @@ void add_shown(CLI::App& run, Run& into) {
       "-q,--quiet", [&into] { into.wish.first = 0; },
       "Print no paths, only the totals; the same as --paths none");
   add_paths(run, into.wish);
+  add_text(
+      run, "--where", into.what.question,
+      "Show only the paths at whose end EXPR can hold, each with such an input. EXPR is written "
+      "like an ensures clause, with result and old: in Javalite, or in JML for a Java source",
+      "EXPR");
   run.add_flag("--brief", into.is_brief,
-               "Leave decisions, graphs and the heaps of a summary out of JSON, which is then much "
-               "smaller and faster; the writes remain");
+               "Print one line for each path, with the tests in which it differs from the path "
+               "before. If a report is in JSON, shorten that instead: leave out decisions, graphs "
+               "and the heaps of a summary");
   run.add_flag("-v,--verbose", into.verbose,
                "Show decisions too, long heaps, and the heaps of cut and excluded paths");
   add_progress(run, into.progress);
@@ -176,6 +187,28 @@ void check_smt(const Run& o) {
          "the whole summary has a condition for each path");
 }
 
+void check_brief(const Run& o) {
+  if (!o.is_brief || is_written_as(o, Format::json)) return;
+  if (!is_written_as(o, Format::text))
+    refuse_as_needless("--brief", "no report is text or JSON\n  hint: add --format json");
+  if (o.verbose) throw CLI::ValidationError("--brief and --verbose exclude each other");
+}
+
+void check_question(const Run& o) {
+  if (o.what.question.empty()) return;
+  if (is_java_main(o)) throw CLI::ValidationError("--where needs --entry for a Java program");
+  if (is_written_as(o, Format::smt2) || is_written_as(o, Format::dot))
+    throw CLI::ValidationError("--where needs the format text, json or html");
+}
+
+void check_keeps(const Run& o) {
+  if (o.what.keeps &&
+      (o.what.assumed.empty() || o.how.mode.policy != semantics::PolicyName::concrete))
+    throw CLI::ValidationError(
+        "--keeps needs --assume-method and --mode concrete\n  hint: heapsum check --keeps covers "
+        "all inputs");
+}
+
 void check_run(const CLI::App& run, Run& o) {
   check_main(run, o);
   check_concrete(run, o);
@@ -185,8 +218,9 @@ void check_run(const CLI::App& run, Run& o) {
   check_contracts(o.what, o.how);
   check_one_page(o);
   if (is_written_as(o, Format::smt2)) check_smt(o);
-  if (o.is_brief && !is_written_as(o, Format::json))
-    refuse_as_needless("--brief", "no report is in JSON\n  hint: add --format json");
+  check_brief(o);
+  check_question(o);
+  check_keeps(o);
   if (o.how.budget.max_paths == 0) warn("--max-paths", "0 stops before the first path");
   if (o.wish.only_path && o.is_quiet())
     refuse_as_needless("--path", "-q and --paths none show no path");

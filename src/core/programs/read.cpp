@@ -12,6 +12,7 @@
 #include <heapsum/base/unicode.hpp>
 #include <heapsum/programs/build_files.hpp>
 #include <heapsum/programs/text.hpp>
+#include <heapsum/syntax/asking.hpp>
 #include <heapsum/syntax/parse.hpp>
 #include <heapsum/syntax/racket.hpp>
 
@@ -138,6 +139,26 @@ std::string load_error(const std::vector<Diagnostic>& wrong, const Source& sourc
                      d.hint.empty() ? "" : fmt::format("  hint: {}\n", d.hint));
 }
 
+/// Loads the program of a target again, with the methods of the question. Returns what is wrong, or an empty string.
+std::string add_question(Target& target, const Wanted& wanted, const std::string& entry) {
+  Source source = target.program.source;
+  syntax::Program parsed = syntax::parse(source, entry).value();
+  source.add_file(std::string(syntax::kQuestionFile), wanted.question);
+  const auto question = syntax::add_question(parsed, source, entry);
+  if (!question) return rendered(question.error(), source);
+  const syntax::ExprId body = parsed[question.value().method].body;
+  auto program = syntax::load_parsed(std::move(parsed), entry, wanted.assumed, Unfit::wrong,
+                                     contracts_of(wanted), wanted.keeps, wanted.assumes_tree);
+  if (!program) return rendered(program.error(), source);
+  target.program = std::move(program).value();
+  target.question = question.value();
+  // A contract may have moved the body into a method of its own.
+  const std::vector<syntax::Method>& methods = target.program.methods;
+  if (const auto at = std::ranges::find(methods, body, &syntax::Method::body); at != methods.end())
+    target.question->method = syntax::MethodId(static_cast<std::size_t>(at - methods.begin()));
+  return {};
+}
+
 }  // namespace
 
 Result<Target, std::string> javalite_target(const Wanted& wanted, const Source& source,
@@ -147,6 +168,9 @@ Result<Target, std::string> javalite_target(const Wanted& wanted, const Source& 
                               wanted.assumes_tree);
   if (!program) return Failure{load_error(program.error(), source, wanted)};
   Target target{.file = wanted.program, .program = std::move(program).value()};
+  if (std::string wrong = wanted.question.empty() ? "" : add_question(target, wanted, entry);
+      !wrong.empty())
+    return Failure{std::move(wrong)};
   target.assumed = assumed_of(target.program, wanted);
   if (std::string wrong = set_regions(target, wanted.regions); !wrong.empty())
     return Failure{std::move(wrong)};

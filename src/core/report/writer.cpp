@@ -15,17 +15,21 @@ void Writer::put(const RenderedPath& path, std::uint64_t number) {
   open_once();
   before(path);
   ++paths_;
+  std::string_view bytes = path.bytes;
+  if (paths_ > kIllustratedPaths) bytes.remove_suffix(path.example_bytes);
+  bytes_ += bytes.size();
+  write_path(bytes, path.number_at, number);
+}
+
+void Writer::write_path(std::string_view bytes, std::span<const std::uint32_t> number_at,
+                        std::uint64_t number) {
   const std::string digits = std::to_string(number);
-  std::string_view rest = path.bytes;
-  if (paths_ > kIllustratedPaths) rest.remove_suffix(path.example_bytes);
-  bytes_ += rest.size();
   std::size_t written = 0;
-  for (const std::uint32_t at : path.number_at) {
-    out_ << rest.substr(0, at - written) << digits;
-    rest.remove_prefix(at - written);
+  for (const std::uint32_t at : number_at) {
+    out_ << bytes.substr(written, at - written) << digits;
     written = at;
   }
-  out_ << rest;
+  out_ << bytes.substr(written);
 }
 
 void Writer::end(const Tail& tail) {

@@ -14,6 +14,7 @@
 #include <heapsum/semantics/unbound.hpp>
 #include <heapsum/unfold/unfolder.hpp>
 
+#include "distinct_numbers.hpp"
 #include "resuming.hpp"
 #include "unfolding.hpp"
 
@@ -201,9 +202,10 @@ std::optional<report::PathExample> Desk::example_of(const Config& ended) {
     const auto input = engine_.unfolder->input_of(ended, limits_of_input(ended), kMostReferences);
     return input ? report::example_of(places_, *input, ended) : std::nullopt;
   }
-  const auto shape = first_shape(machine_, std::move(c), Shape::unshared);
+  auto shape = first_shape(machine_, std::move(c), Shape::unshared);
   if (!shape) return std::nullopt;
   const solver::Limits limits{solver::kBriefEffort, task_.settings.budget.until(task_.deadline)};
+  shape = with_distinct_numbers(places_.source(), terms_, *std::move(shape), limits);
   const guard::ModelPtr model = solver::model_along(terms_, shape->path, limits).model;
   if (!model) return std::nullopt;
   return report::example_of(places_, explore::witness(task_.program(), terms_, *shape, model),

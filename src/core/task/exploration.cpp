@@ -24,6 +24,7 @@
 
 #include "costs.hpp"
 #include "gathering.hpp"
+#include "question/answerer.hpp"
 
 namespace heapsum::task {
 
@@ -56,10 +57,10 @@ class Exploration {
       : task_(task), wish_(wish), hooks_(hooks), writer_(wish.first == 0 ? nullptr : writer) {
     // Which paths are the first, or the one that is asked for, one worker alone knows on the way. With --merge all there is
     // nothing to share: any two states may still be joined.
-    const bool in_order = task.input || task.searched_for ||
-                          task.settings.merge == explore::Merge::all ||
-                          task.settings.budget.max_paths || task.settings.budget.max_work ||
-                          wish.only_path || wish.first > 0U || hooks.on_rule || hooks.on_path;
+    const bool in_order =
+        task.input || task.searched_for || task.settings.merge == explore::Merge::all ||
+        task.settings.budget.max_paths || task.settings.budget.max_work || wish.only_path ||
+        wish.first > 0U || hooks.on_rule || hooks.on_path || task.target.question;
     if (in_order && hooks.job != nullptr)
       hooks.job->decline(
           "this run needs its paths in order\n  hint: heapsum help run lists the options that do, "
@@ -70,6 +71,7 @@ class Exploration {
     for (std::uint32_t i = 0; i < desks; ++i) desks_.push_back(std::make_unique<Desk>(task));
     for (const auto& desk : desks_)
       larger_inputs_.emplace(desk.get(), std::make_unique<LargerInputs>(task, desk->machine()));
+    if (task.target.question) answerer_.emplace(task, *desks_[0]);
     if (hooks.on_rule) desks_[0]->machine().on_rule(hooks.on_rule);
     if (task.input && !wish.decisions)
       desks_[0]->machine().remember([](const semantics::Event&) { return false; });
@@ -91,6 +93,21 @@ class Exploration {
     return path;
   }
 
+  /// The input of the answer is the witness of the path, and its example too.
+  report::PathFinding described(Desk& desk, const Config& ended, const Answerer::Listed& listed) {
+    const bool is_illustrated = writer_->formulas() == report::Formulas::illustrated;
+    report::PathFinding path = desk.describe(
+        ended, is_illustrated && listed.input ? report::Formulas::brief : writer_->formulas());
+    larger_inputs_.at(&desk)->mark(ended, path);
+    path.answer = listed.answer;
+    if (const auto input = wish_.witness && !listed.input ? desk.input_of(ended) : listed.input)
+      path.witness = places_.source().described(*input);
+    if (is_illustrated && listed.input && report::has_long_heap(path))
+      path.example = report::example_of(places_, *listed.input, ended);
+    if (hooks_.on_error && semantics::is_error(path.outcome)) hooks_.on_error(path);
+    return path;
+  }
+
   std::size_t cases() const { return writer_ != nullptr ? wish_.cases : 0; }
 
   /// What solvers and hooks charge at the end of a path is work of its description.
@@ -105,12 +122,19 @@ class Exploration {
     Work shown = 0;
     meter_work(&shown, shown);
     hooks.on_path = [&](std::uint64_t number, const Config& c) {
-      const bool is_wished = writer_ != nullptr && wish_.has(number, c.outcome().kind);
+      bool is_wished = writer_ != nullptr && wish_.has(number, c.outcome().kind);
+      std::optional<Answerer::Listed> listed;
+      if (answerer_) {
+        using enum Answerer::Input;
+        listed = answerer_->ask(c, is_wished ? wanted : not_wanted);
+        is_wished = is_wished && listed;
+      }
       if (hooks_.describes_paths || is_wished) shown += work_of_showing(c);
       const Work before = charged();
       if (hooks_.on_path) hooks_.on_path(c, desk);
       if (is_wished) {
-        report::PathFinding path = described(desk, c, writer_->formulas());
+        report::PathFinding path =
+            listed ? described(desk, c, *listed) : described(desk, c, writer_->formulas());
         path.number = number;
         shown += work_of_description(path);
         if (hooks_.on_described) hooks_.on_described(path);
@@ -191,6 +215,7 @@ class Exploration {
     tail_.stop = result.stop;
     tail_.sets = sets_in_use(task_.program(), task_.settings, task_.bounds);
     std::ranges::move(reasons(task_, result), std::back_inserter(tail_.reasons));
+    if (answerer_) tail_.answers = answerer_->counts();
     count_paths(result);
     count_unfoldings();
     count_work(result);
@@ -255,6 +280,8 @@ class Exploration {
   Clock::time_point begin_ = Clock::now();
   std::vector<std::unique_ptr<Desk>> desks_{};  // one a thread
   std::map<const Desk*, std::unique_ptr<LargerInputs>> larger_inputs_{};
+  std::optional<Answerer> answerer_{};
+  report::DescribedPlaces places_{task_.target.front_end()};
   bool is_shared_ = false;
   report::Tail tail_{};
 };
@@ -262,8 +289,9 @@ class Exploration {
 }  // namespace
 
 report::Head head_of(const Task& task) {
-  return {tool_version(), solver_version(), task.target.file, task.target.front_end()->entry(),
-          shown_options(task)};
+  return {tool_version(),      solver_version(),
+          task.target.file,    task.target.front_end()->entry(),
+          shown_options(task), task.target.question ? task.target.question->text : ""};
 }
 
 report::Tail explored(const Task& task, const Wish& wish, const Hooks& hooks,

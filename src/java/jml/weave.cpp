@@ -6,6 +6,7 @@
 
 #include "made/companion.hpp"
 #include "made/members.hpp"
+#include "made/question.hpp"
 #include "read/outline.hpp"
 
 namespace heapsum::jml {
@@ -170,6 +171,32 @@ Result<std::vector<Woven>, std::string> weave(const std::vector<Source>& sources
   if (std::ranges::none_of(outlines, [](const Outline& o) { return o.has_jml || o.says_null; }))
     return std::vector<Woven>{};
   return woven_of(sources, std::move(outlines), options, nullptr);
+}
+
+Result<Woven, std::string> weave_question(const Source& source, const Asked& asked,
+                                          const Options& options) {
+  const std::string_view text = source.text_of(source.files().front().where);
+  const std::vector<Source> sources{source};
+  std::vector<Outline> outlines{outline_of(text)};
+  set_defaults(outlines[0], options);
+  // Only the contracts give a ghost field its values.
+  drop_ghost_fields(outlines[0], Ledger::Of::specification);
+  Woven woven;
+  woven.first = static_cast<std::uint32_t>(std::ranges::count(text, '\n')) + 2;
+  Ledger ledger(sources, woven.first, Ledger::Of::source);
+  Members made = question_members(Types(outlines), asked, source.files().back().where, ledger);
+  if (!ledger.messages().empty()) return Failure{ledger.messages()};
+  if (const auto left_out = ledger.take_not_checked(); !left_out.empty()) {
+    const NotChecked& part = left_out.front();
+    return Failure{"heapsum: error: --where: this cannot be evaluated" +
+                   part.what.substr(part.what.find(':', part.location.size() + 1)) + "\n"};
+  }
+  Weaver(text, woven).weave(std::move(made.inserted));
+  woven.methods = std::move(made.methods);
+  woven.clauses = ledger.clauses();
+  woven.package = outlines[0].package;
+  std::ranges::replace(woven.package, '.', '/');
+  return woven;
 }
 
 Result<Woven, std::string> weave_specification(const Source& source, const Options& options,

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/question_names.hpp>
 #include <heapsum/classfile/overriding.hpp>
 #include <heapsum/lower/origins.hpp>
 #include <heapsum/models/models.hpp>
@@ -193,6 +194,11 @@ std::set<syntax::ExprId> assumptions_of_user(const syntax::Program& program,
   return all;
 }
 
+void request_question(World& world, const Klass& owner) {
+  for (const classfile::Method& m : owner.file->methods)
+    if (m.name.starts_with(kQuestionPrefix)) world.methods.request({&owner, &m});
+}
+
 /// With the bodies that methods have, or with none. There is no result after the deadline, or with too many input classes.
 std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& classes,
                                                      const Start& start, const Demand& demand,
@@ -248,6 +254,7 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
     invariants.add(place.value());
     assumed.push_back(world.entry.asked(place.value(), parts(invariant).of));
   }
+  request_question(world, *entry.value().owner);
   Deferral deferral(demand, world.program);
   if (wish.has_few_input_classes) deferral.count_tiny_methods();
   wish.is_deferred = [&](const Job& job) {

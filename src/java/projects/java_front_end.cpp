@@ -18,6 +18,7 @@
 #include <heapsum/programs/read.hpp>
 #include <heapsum/programs/regions.hpp>
 #include "contracts/contracts.hpp"
+#include "contracts/question.hpp"
 
 namespace heapsum::programs {
 namespace {
@@ -186,6 +187,20 @@ Result<Targets, std::string> read_entry(const Wanted& wanted, double timeout_sec
   return one;
 }
 
+/// The plain program has told which method the entry is. A probe would not reach the question, so all code is lowered.
+Result<Target, std::string> read_with_question(Wanted wanted, const Targets& plain,
+                                               double timeout_seconds) {
+  java_options(wanted).asked = asked_method(plain.methods.front(), *plain.java);
+  auto one = read_entry(wanted, timeout_seconds, {});
+  if (!one) return Failure{one.error()};
+  Target target = std::move(std::move(one).value().methods.front());
+  const auto question = question_of(target, wanted.question);
+  if (!question) return Failure{question.error()};
+  target.question = question.value();
+  keep_input_classes(plain.methods.front(), wanted.question, target);
+  return target;
+}
+
 }  // namespace
 
 Target java_target(const Wanted& wanted, lower::Lowered lowered) {
@@ -215,8 +230,11 @@ std::shared_ptr<const report::FrontEnd> java_front_end(const Target& target) {
 
 Result<Target, std::string> read_java(const Wanted& wanted, double timeout_seconds,
                                       const Probe& probe) {
+  if (!wanted.question.empty() && !has_extension(wanted.program, ".java"))
+    return Failure{fmt::format("{}: error: --where needs the Java source\n", wanted.program)};
   auto one = read_entry(wanted, timeout_seconds, probe);
   if (!one) return Failure{one.error()};
+  if (!wanted.question.empty()) return read_with_question(wanted, one.value(), timeout_seconds);
   return std::move(std::move(one).value().methods.front());
 }
 

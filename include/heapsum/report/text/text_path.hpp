@@ -11,6 +11,10 @@
 namespace heapsum::report {
 
 RenderedPath rendered(const PathFinding& path, const TextStyle& style);
+/// "returned false", and before it "may" if that is the path's answer.
+std::string outcome_line(const PathFinding& path, const Ink& ink);
+/// Returns the rows of the writes, with those that are overwritten: "2" and "b.n := 1", or "-" and such a text with a remark.
+std::vector<Equation> write_rows(const PathLog& log);
 /// "2 b.n := b.n@1 + 1"
 std::vector<std::string> write_texts(const PathLog& log);
 /// "r2 = r1.boss@2"

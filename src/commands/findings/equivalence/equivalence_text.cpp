@@ -156,7 +156,7 @@ void write_methods(const EquivFindings& f, const EquivStyle& style, std::ostream
       write_sentence("  + ",
                      fmt::format("covered: {}", fmt::join(m.states->covered->members, ", ")), out);
     for (const std::string& reason : m.reasons) write_sentence("  - ", reason, out);
-    if (m.states) write_next_steps(*m.states, "heapsum equiv without it", out);
+    if (m.states) write_statements(next_steps(*m.states, "heapsum equiv without it"), out);
   }
   for (const auto& [reasons, entries] : groups) {
     write_sentence("",
@@ -189,7 +189,7 @@ std::string report_text(const EquivFindings& f, const EquivStyle& style, Detail 
   if (!f.warning.empty()) write_sentence("", f.warning, out);
   if (!f.warning.empty()) out << '\n';
   write_differences(f, style, detail, out);
-  if (style.verbose) write_proved(f.grounds, out);
+  if (style.verbose) write_statements(proved_facts(f.grounds), out);
   const bool has_classes = std::ranges::any_of(
       f.methods, [](const MethodEquivalence& m) { return m.states.has_value(); });
   if (detail == Detail::least && !has_classes)
@@ -203,7 +203,8 @@ std::string report_text(const EquivFindings& f, const EquivStyle& style, Detail 
   for (const std::string& remark : remarks) write_sentence("", remark, out);
   write_trust(f, detail, out);
   if (has_classes && f.verdict != EquivVerdict::different)
-    write_unchecked(f.grounds, {"exception messages", "causes", "logs"}, style.verbose, out);
+    write_statements(
+        {unchecked(f.grounds, {"exception messages", "causes", "logs"}, style.verbose)}, out);
   if (f.suits_built_inputs)
     out << "\nhint: --inputs built compares only the objects that public calls build\n";
   fmt::print(out, "\n{}\n", ink.bold(in_ink(ink, f.verdict, word(f.verdict))));

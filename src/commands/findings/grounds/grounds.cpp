@@ -14,13 +14,7 @@ namespace heapsum::report {
 
 namespace {
 
-void write_item(const std::string& text, std::ostream& out) {
-  const char* margin = "  ";
-  for (const std::string& line : wrapped(text, kLineWidth - 4)) {
-    out << margin << line << '\n';
-    margin = "    ";
-  }
-}
+Statement listed_fact(std::string text) { return {std::move(text), "  ", 4}; }
 
 bool claims_safety(const MethodCheck& method) {
   return method.gate() == Verdict::safe || method.gate() == Verdict::within_bounds;
@@ -35,15 +29,20 @@ std::vector<RefusedCall> listed_refusals(const Grounds& grounds) {
 
 }  // namespace
 
-void write_proved(const Grounds& grounds, std::ostream& out) {
+Statements proved_facts(const Grounds& grounds) {
   std::map<std::string, std::vector<std::string>> by_class;
   for (const ProvedFact& fact : grounds.proved)
     by_class[fact.of].push_back(fact.condition + (fact.predicate == "immutable" ? " is immutable"
                                                   : fact.predicate == "constructed"
                                                       ? " has passed the checks of a constructor"
                                                       : ""));
-  for (const auto& [of, conditions] : by_class)
-    out << fmt::format("Proved from the code of {}:\n  {}\n\n", of, fmt::join(conditions, "\n  "));
+  Statements all;
+  for (const auto& [of, conditions] : by_class) {
+    all.push_back({fmt::format("Proved from the code of {}:", of)});
+    for (const std::string& condition : conditions) all.push_back({condition, "  "});
+    all.emplace_back();
+  }
+  return all;
 }
 
 std::vector<std::string> refusal_lines(const Grounds& grounds) {
@@ -54,23 +53,25 @@ std::vector<std::string> refusal_lines(const Grounds& grounds) {
   return all;
 }
 
-void write_trusted(const CheckFindings& findings, std::ostream& out) {
+Statements trusted_facts(const CheckFindings& findings) {
   const Grounds& grounds = findings.grounds;
-  if (!grounds.is_java || std::ranges::none_of(findings.methods, claims_safety)) return;
+  if (!grounds.is_java || std::ranges::none_of(findings.methods, claims_safety)) return {};
   const auto ends = [](const MethodCheck& m) { return m.induction && m.induction->is_on_trees; };
-  out << (std::ranges::any_of(findings.methods, ends)
-              ? "\nTermination is proved only where a method says so."
-              : "\nTermination is not proved.")
-      << (grounds.trusted.empty() ? "\n" : " The proofs trust these facts:\n");
+  Statements all{{},
+                 {std::ranges::any_of(findings.methods, ends)
+                      ? "Termination is proved only where a method says so."
+                      : "Termination is not proved."}};
+  if (!grounds.trusted.empty()) all.back().text += " The proofs trust these facts:";
   for (const TrustedFact& fact : grounds.trusted)
-    write_item(fmt::format("{}: {}", fact.name, fact.sentence), out);
-  if (!grounds.refusals.empty()) out << "These exceptions do not count as failures:\n";
-  for (const std::string& line : refusal_lines(grounds)) write_item(line, out);
+    all.push_back(listed_fact(fmt::format("{}: {}", fact.name, fact.sentence)));
+  if (!grounds.refusals.empty()) all.push_back({"These exceptions do not count as failures:"});
+  for (const std::string& line : refusal_lines(grounds)) all.push_back(listed_fact(line));
   std::map<std::string, std::vector<std::string>> by_reason;
   for (const UncheckedMethod& one : grounds.unchecked) by_reason[one.reason].push_back(one.method);
-  if (!by_reason.empty()) out << "These methods were not checked:\n";
+  if (!by_reason.empty()) all.push_back({"These methods were not checked:"});
   for (const auto& [reason, methods] : by_reason)
-    write_item(fmt::format("{} ({})", fmt::join(methods, ", "), reason), out);
+    all.push_back(listed_fact(fmt::format("{} ({})", fmt::join(methods, ", "), reason)));
+  return all;
 }
 
 nlohmann::json to_json(const Grounds& grounds) {

@@ -3,15 +3,15 @@
 #pragma once
 
 #include <heapsum/findings/built.hpp>
+#include <heapsum/report/statements.hpp>
 
 namespace heapsum::report {
 
-void write_built_classes(const CheckFindings& findings, std::ostream& out);
+Statements built_classes(const CheckFindings& findings);
 /// Tells the user what to do about an open class. `instead` is the command for a class out of scope.
-void write_next_steps(const StateSearch& search, std::string_view instead, std::ostream& out);
+Statements next_steps(const StateSearch& search, std::string_view instead);
 /// `names` are those of the command's own omissions.
-void write_unchecked(const Grounds& grounds, std::vector<std::string> names, bool is_verbose,
-                     std::ostream& out);
-void write_built_grounds(const CheckFindings& findings, std::ostream& out);
+Statement unchecked(const Grounds& grounds, std::vector<std::string> names, bool is_verbose);
+Statements built_grounds(const CheckFindings& findings);
 
 }  // namespace heapsum::report

@@ -61,7 +61,7 @@ class Beside {
       path.heap = std::move(with_same_names_.heap);
       path.value = std::move(with_same_names_.value);
     }
-    path.witness = std::move(witness_);
+    if (!path.answer || path.answer->is_open()) path.witness = std::move(witness_);
     // A clause is shown as it was written, without the steps of the code that was generated for it.
     if (path.where) path.where = task::as_written(task_.target, *path.where);
     std::erase_if(path.decisions, [&](const report::Decision& step) {
@@ -126,13 +126,13 @@ report::Tail explored(const task::Task& task, const task::Wish& wish, const task
   if (task.settings.budget.max_work) counted.settings.budget.of_run.account = &account;
   Beside beside(counted);
   task::Hooks with = hooks;
-  std::uint64_t number = 0;
+  std::function<void()> look_at_path;  // only a path that is described gets onto the page
   with.on_path = [&](const Config& ended, task::Desk& desk) {
-    ++number;
     if (hooks.on_path) hooks.on_path(ended, desk);
-    if (wish.has(number, ended.outcome().kind)) beside.look_at(ended, desk);
+    look_at_path = [&] { beside.look_at(ended, desk); };
   };
   with.on_described = [&](report::PathFinding& path) {
+    look_at_path();
     if (hooks.on_described) hooks.on_described(path);
     beside.put_to(path, paths);
   };

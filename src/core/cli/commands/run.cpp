@@ -58,6 +58,8 @@ report::PathFinding numbered_as(const report::PathFinding& other, report::PathFi
   path.number = other.number;
   path.witness = other.witness;
   path.printed = other.printed;
+  path.answer = other.answer;
+  if (other.answer && !other.answer->is_open()) path.example = other.example;
   task::set_left_out(path, other.left_out_by);
   return path;
 }
@@ -242,7 +244,10 @@ int explore(const task::Task& task, const options::Run& options,
   wish.decisions = shows_decisions(options);
   const report::Tail tail = sink.explored(wish, hooks);
   progress.erase();
-  if (options.wish.only_path && sink.paths() == 0 && !options.is_quiet())
+  const bool is_unanswered =
+      tail.answers &&
+      options.wish.only_path <= tail.stats.complete + tail.stats.cut + tail.stats.excluded;
+  if (options.wish.only_path && sink.paths() == 0 && !options.is_quiet() && !is_unanswered)
     return complain(no_such_path(*options.wish.only_path, tail.stats), kUsage);
   if (const std::string failures = sink.failures(); !failures.empty())
     return complain(failures, kUsage);

@@ -73,8 +73,8 @@ constexpr auto kTopics = std::to_array<OptionList>({
     {"Exploration",
      "--mode --merge --induction --property --calls --search --jobs --checkpoint --resume"},
     {"Output",
-     "--format --report --output --dot --paths --witness --cases --sort --digits --stats --trace "
-     "--verbose --quiet --progress --color"},
+     "--format --report --output --dot --paths --where --brief --witness --cases --sort --digits "
+     "--stats --trace --verbose --quiet --progress --color"},
 });
 
 /// Moves the named flags out of the list, in the order of the names.

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/report/escape.hpp>
+#include <heapsum/report/statements.hpp>
 
 #include <heapsum/report/json/json_parts.hpp>
 #include "document.hpp"
@@ -66,7 +67,14 @@ Page::~Page() = default;
 
 std::unique_ptr<PathsOnPage> Page::paths() { return paths_on(*document_); }
 
-void Page::add(const Comparison& comparison) { document_->json("comparison", json_of(comparison)); }
+void Page::add(const Comparison& comparison) {
+  document_->json("comparison", json_of(comparison));
+  document_->json("statements", json_of_statements(conclusion_of(comparison)));
+  nlohmann::json times = nlohmann::json::array();
+  for (const ComparisonRow& row : comparison.rows)
+    times.push_back(row.figures ? row.figures->cpu_seconds : 0);
+  document_->json("processor-seconds", text_of(times));
+}
 
 void Page::add_json(std::string_view name, const std::string& text) { document_->json(name, text); }
 

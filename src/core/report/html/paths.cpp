@@ -3,7 +3,7 @@
 // is behind them are packed apart, so that a page with many paths opens by their rows. In rows, places are numbers; a table
 // of them comes last.
 //
-//   row   [number, outcome, place, label, condition, cases, certain, steps, lines]
+//   row   [number, outcome, place, label, condition, cases, certain, steps, lines, may]
 //   text  [label, condition] where the row has but their beginnings, else 0
 //
 // Steps (2 × place + result) and lines are letters (packed.hpp).
@@ -21,7 +21,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/base/shell_word.hpp>
 #include <heapsum/report/json/json_parts.hpp>
+#include <heapsum/report/statements.hpp>
 #include <heapsum/report/text/text_layout.hpp>
 #include <heapsum/report/text/text_path.hpp>
 #include "packed.hpp"
@@ -123,6 +125,25 @@ const std::string& label(const PathFinding& path) {
   return path.outcome == OutcomeKind::cut ? path.bound : path.exception;
 }
 
+/// JSON has only the writes that count, so the page gets these rows beside it.
+void write_overwritten(const PathFinding& path, std::string& to) {
+  if (!path.log || path.log->overwritten.empty()) return;
+  to += ",\"writes\":";
+  JsonLine rows(to);
+  write(write_rows(*path.log), rows);
+}
+
+/// The command checks all that the exploration has: an invariant that is kept fails only if it is asserted again.
+std::string replay_command(const Head& head) {
+  std::string command =
+      fmt::format("heapsum run {} --entry {}", shell_word(head.file), shell_word(head.entry));
+  for (const std::string& invariant : head.options.assumed)
+    command += " --assume-method " + shell_word(invariant);
+  if (!head.options.implied.empty()) command += " --assume-tree";
+  if (head.options.keeps_invariants && !head.options.assumed.empty()) command += " --keeps";
+  return command + " --mode concrete --heap input.json";
+}
+
 /// Where bytes wait; it is there before the writer that they come from.
 struct Waiting {
   std::ostringstream bytes{};
@@ -155,6 +176,7 @@ class Paths final : private Waiting, public PathsOnPage {
     made.bytes += ",\"changed\":";
     JsonLine changed(made.bytes);
     write_changed(beside_.start, path.heap, changed);
+    write_overwritten(path, made.bytes);
     made.bytes += "}\n";
     return made;
   }
@@ -175,6 +197,7 @@ class Paths final : private Waiting, public PathsOnPage {
       steps.push_back(2 * places_.number(word(d.kind), d.where, d.subject) + (d.result ? 1 : 0));
     row.text(as_letters(steps));
     row.text(as_letters({beside_.lines.begin(), beside_.lines.end()}));
+    row.truth(path.answer && path.answer->is_open());
     row.close(']');
   }
 
@@ -195,12 +218,18 @@ class Paths final : private Waiting, public PathsOnPage {
     if (++waiting_ > kPackPaths || bytes_ > kPackBytes) flush();
   }
 
-  void close(const Head& /*head*/, const Tail& tail) override {
+  void close(const Head& head, const Tail& tail) override {
     ++waiting_;
     flush();
     flush_rows();
     json_->end(tail);
     page_.json("run", document_.str(), attributes(paths()));
+    const Ink plain(false);
+    Statements all{{settings_text(head.options)}};
+    all.append_range(totals_of(head, tail, plain));
+    page_.json("totals", json_of_statements(all), attributes(0));
+    page_.json("answer", json_of_statements(answer_of(head, tail, plain)), attributes(0));
+    page_.json("replay", text_of(replay_command(head)), attributes(0));
     page_.json("places", places_.json(), attributes(0));
     page_.json("left-out",
                fmt::format("{{\"behind\":{},\"rows\":{}}}", left_out_.behind, left_out_.rows),

@@ -100,6 +100,7 @@ void write(const std::vector<FoldedCall>& calls, JsonLine& to) {
 std::size_t write(const PathFinding& path, Formulas formulas, JsonLine& to) {
   const bool is_whole = formulas == Formulas::whole;
   to.open('{');
+  if (path.answer) write_if_any("answer", path.answer->is_open() ? "may" : "holds", to);
   write_if_any("bound", path.bound, to);
   to.key("certain");
   to.truth(path.certain);
@@ -138,6 +139,7 @@ std::size_t write(const PathFinding& path, Formulas formulas, JsonLine& to) {
   }
   to.key("number");
   const std::size_t number_at = to.gap();
+  if (path.answer) write_if_any("open_because", path.answer->open_because, to);
   to.key("outcome");
   to.text(word(path.outcome));
   write_if_any("printed", path.printed, to);
@@ -193,14 +195,18 @@ class JsonWriter final : public Writer {
           << fmt::format("\"subject\": {},\n",
                          text_of({{"entry", head.entry}, {"file", head.file}}))
           << fmt::format("\"options\": {},\n", text_of(to_json(head.options)))
+          << (head.question.empty() ? "" : fmt::format("\"where\": {},\n", text_of(head.question)))
           << (formulas_ == Formulas::whole ? "" : "\"brief\": true,\n") << "\"paths\": [";
   }
 
   void before(const RenderedPath& /*path*/) override { out() << (paths() == 0 ? "\n" : ",\n"); }
 
   void close(const Head& /*head*/, const Tail& tail) override {
-    out() << (paths() == 0 ? "],\n" : "\n],\n")
-          << fmt::format("\"complete\": {},\n", tail.complete())
+    out() << (paths() == 0 ? "],\n" : "\n],\n");
+    if (const auto& answers = tail.answers)
+      out() << fmt::format("\"answers\": {},\n",
+                           text_of({{"holds", answers->holds}, {"may", answers->open}}));
+    out() << fmt::format("\"complete\": {},\n", tail.complete())
           << fmt::format("\"reasons\": {},\n", text_of(tail.reasons))
           << fmt::format("\"stats\": {}\n", text_of(json_of(tail))) << "}\n";
   }

@@ -2,11 +2,14 @@
 // Findings for people: what was explored, every path, and what it adds up to.
 #include <algorithm>
 #include <iterator>
+#include <ranges>
+#include <set>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <heapsum/report/deferred.hpp>
+#include <heapsum/report/statements.hpp>
 #include <heapsum/report/writers.hpp>
 
 #include <heapsum/report/text/text_layout.hpp>
@@ -16,72 +19,8 @@ namespace heapsum::report {
 
 namespace {
 
-/// Empty where it ends in s.
-std::string_view plural_of(OutcomeKind outcome) {
-  if (outcome == OutcomeKind::division_by_zero) return "divisions by zero";
-  return outcome == OutcomeKind::index_out_of_bounds ? "indices out of bounds" : std::string_view{};
-}
-
-/// Returned first, the others by their words.
-bool told_before(OutcomeKind a, OutcomeKind b) {
-  if (a == OutcomeKind::returned || b == OutcomeKind::returned)
-    return a == OutcomeKind::returned && b != OutcomeKind::returned;
-  return word(a) < word(b);
-}
-
-std::string bounds_text(const Options& options) {
-  std::vector<std::string> parts{options.mode};
-  if (!options.merge.empty()) parts.push_back("merge " + options.merge);
-  if (!options.invariant.empty()) parts.push_back("invariant by " + options.invariant);
-  if (options.k) parts.push_back(fmt::format("k {}", *options.k));
-  for (const auto& [name, count] : options.scope)
-    parts.push_back(fmt::format("at most {} {}", count, name));
-  if (options.max_array_length)
-    parts.push_back(fmt::format("arrays to {}", *options.max_array_length));
-  if (options.max_string_length)
-    parts.push_back(fmt::format("strings to {}", *options.max_string_length));
-  if (options.unwind) parts.push_back(fmt::format("unwind {}", *options.unwind));
-  for (std::string& limit : path_limits(options)) parts.push_back(std::move(limit));
-  std::ranges::move(assumptions(options), std::back_inserter(parts));
-  return fmt::format("{}", fmt::join(parts, ", "));
-}
-
 void write_header(const Head& f, const Ink& ink, std::ostream& out) {
-  out << ink.bold(f.entry) << fmt::format(" in {}\n", f.file) << bounds_text(f.options) << '\n';
-}
-
-std::string outcomes_text(const Stats& stats) {
-  std::vector<OutcomeKind> outcomes;
-  for (const auto& [outcome, count] : stats.by_outcome)
-    if (count > 0) outcomes.push_back(outcome);
-  std::ranges::sort(outcomes, told_before);
-  std::vector<std::string> parts;
-  for (const OutcomeKind outcome : outcomes) {
-    const std::uint64_t count = stats.by_outcome.at(outcome);
-    const bool verb = outcome == OutcomeKind::returned || outcome == OutcomeKind::unsupported;
-    parts.push_back(verb ? fmt::format("{} {}", grouped(count), word(outcome))
-                         : counted(count, word(outcome), plural_of(outcome)));
-  }
-  return parts.empty() ? "" : fmt::format(" ({})", fmt::join(parts, ", "));
-}
-
-void write_summary(const Options& options, const Tail& f, const Ink& ink, std::ostream& out) {
-  std::string line = counted(f.stats.complete, "complete path") + outcomes_text(f.stats);
-  if (f.stats.cut > 0) line += fmt::format(", {} cut", grouped(f.stats.cut));
-  if (f.stats.excluded > 0)
-    line += fmt::format(", {} excluded by assumptions", grouped(f.stats.excluded));
-  out << '\n' << ink.bold(line) << '\n';
-  if (!f.complete())
-    out << ink.warning("INCOMPLETE: the exploration was stopped before its end") << '\n';
-  if (f.reasons.empty() && options.mode != "concrete") out << "every input is covered\n";
-  if (!f.reasons.empty()) out << "not every input is covered:\n";
-  for (const std::string& reason : f.reasons) {
-    std::string margin = "  - ";
-    for (const std::string& part : wrapped(reason, kLineWidth - 4)) {
-      out << margin << part << '\n';
-      margin = "    ";
-    }
-  }
+  out << ink.bold(f.entry) << fmt::format(" in {}\n", f.file) << settings_text(f.options) << '\n';
 }
 
 /// Two columns: the most important figures first, then counts by name, most frequent first.
@@ -198,6 +137,13 @@ void write_legend(std::uint32_t used, const Options& options, const Ink& ink, st
         << '\n';
 }
 
+void write_end(const Head& head, const Tail& tail, const TextStyle& style, std::ostream& out) {
+  const Ink ink(style.color);
+  write_statements(totals_of(head, tail, ink), out);
+  if (style.show_stats) write_stats(tail, ink, out);
+  write_statements(answer_of(head, tail, ink), out);
+}
+
 class TextWriter final : public Writer {
  public:
   TextWriter(const TextStyle& style, std::ostream& out)
@@ -226,8 +172,11 @@ class TextWriter final : public Writer {
   }
   void close(const Head& head, const Tail& tail) override {
     write_legend(used_, head.options, ink_, out());
-    write_summary(head.options, tail, ink_, out());
-    if (style_.show_stats) write_stats(tail, ink_, out());
+    write_end(head, tail, style_, out());
+    constexpr std::uint64_t kManyPaths = 50;
+    if (paths() > kManyPaths && head.question.empty())
+      out() << "hint: --brief prints one line for each path; --paths failing and --where EXPR show "
+               "fewer paths\n";
   }
 
   TextStyle style_;
@@ -235,10 +184,68 @@ class TextWriter final : public Writer {
   std::uint32_t used_ = 0;  // signs
 };
 
+/// Any thread may render a path, so the one before is known only when it is written. A rendered path has a line for its outcome,
+/// one for its input, and one for each test.
+class BriefTextWriter final : public Writer {
+ public:
+  BriefTextWriter(const TextStyle& style, std::ostream& out)
+      : Writer(out), style_(style), ink_(style.color) {}
+
+  [[nodiscard]] Formulas formulas() const override { return Formulas::bare; }
+
+  [[nodiscard]] RenderedPath rendered(const PathFinding& path) const override {
+    std::string text = outcome_line(path, ink_);
+    if (!path.certain) text += ink_.warning(" (undecided)");
+    text += '\n';
+    if (path.witness) text += "  " + ink_.faint("witness") + " " + brief_input(*path.witness);
+    text += '\n';
+    for (const std::string& test : bracketed(path.condition)) text += test + '\n';
+    return {.bytes = std::move(text)};
+  }
+
+ private:
+  static std::string brief_input(const HeapLiteral& input) {
+    const std::string text = in_one_line(input);
+    return text.empty() ? "all null, false or 0" : text;
+  }
+
+  void open(const Head& head) override { write_header(head, ink_, out()); }
+  void before(const RenderedPath& /*path*/) override {
+    if (paths() == 0) out() << '\n';
+  }
+  void write_path(std::string_view bytes, std::span<const std::uint32_t> /*number_at*/,
+                  std::uint64_t number) override {
+    std::vector<std::string> lines;
+    for (const auto line : std::views::split(bytes.substr(0, bytes.size() - 1), '\n'))
+      lines.emplace_back(std::from_range, line);
+    const auto tests = std::span(lines).subspan(2);
+    std::vector<std::string> others;
+    std::ranges::copy_if(tests, std::back_inserter(others),
+                         [&](const std::string& test) { return !last_tests_.contains(test); });
+    // A path may differ only in what it does not test.
+    if (others.empty()) others.assign_range(tests);
+    const bool is_part = others.size() < tests.size();
+    out() << fmt::format("{}  {}  {} {}{}{}\n", ink_.bold(fmt::format("path {}", number)), lines[0],
+                         ink_.faint("when"), is_part ? "... " : "",
+                         others.empty() ? "always" : fmt::format("{}", fmt::join(others, " and ")),
+                         lines[1]);
+    last_tests_ = {tests.begin(), tests.end()};
+  }
+  void close(const Head& head, const Tail& tail) override { write_end(head, tail, style_, out()); }
+
+  TextStyle style_;
+  Ink ink_;
+  std::set<std::string> last_tests_{};
+};
+
 }  // namespace
 
 std::unique_ptr<Writer> make_text_writer(const TextStyle& style, std::ostream& out) {
   return std::make_unique<TextWriter>(style, out);
+}
+
+std::unique_ptr<Writer> make_brief_text_writer(const TextStyle& style, std::ostream& out) {
+  return std::make_unique<BriefTextWriter>(style, out);
 }
 
 }  // namespace heapsum::report

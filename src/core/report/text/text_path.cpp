@@ -301,16 +301,8 @@ void write_lines(Block& block, const auto& entries) {
 }
 
 void write_writes(Block& block, const PathLog& log) {
-  const std::span<const PathLog::Write> writes = log.writes;
-  std::size_t done = 0;
-  for (const auto& [after, by, assignment] : log.overwritten) {
-    write_lines(block, writes.subspan(done, after - done));
-    done = after;
-    block.lines(
-        fmt::format("- {} := {}  (overwritten by write {})", assignment.left, assignment.right, by),
-        4);
-  }
-  write_lines(block, writes.subspan(done));
+  if (log.overwritten.empty()) return write_lines(block, log.writes);
+  for (const auto& [mark, text] : write_rows(log)) block.lines(fmt::format("{} {}", mark, text), 4);
 }
 
 void write_bounds(const PathFinding& path, const Ink& ink, std::string& out) {
@@ -393,6 +385,29 @@ std::string shown(const FoldedCall& call) {
   return fmt::format("{}, up to {} level{}", text, *call.levels, *call.levels == 1 ? "" : "s");
 }
 
+std::string outcome_line(const PathFinding& path, const Ink& ink) {
+  const bool is_open = path.answer && path.answer->is_open();
+  return (is_open ? ink.warning("may") + "  " : "") + outcome_text(path, ink);
+}
+
+std::vector<Equation> write_rows(const PathLog& log) {
+  std::vector<Equation> rows;
+  std::size_t done = 0;
+  const auto add_writes = [&](std::size_t end) {
+    for (; done < end; ++done) {
+      const auto& [number, assignment] = log.writes[done];
+      rows.push_back({std::to_string(number), assignment.left + " := " + assignment.right});
+    }
+  };
+  for (const auto& [after, by, assignment] : log.overwritten) {
+    add_writes(after);
+    rows.push_back({"-", fmt::format("{} := {}  (overwritten by write {})", assignment.left,
+                                     assignment.right, by)});
+  }
+  add_writes(log.writes.size());
+  return rows;
+}
+
 std::vector<std::string> write_texts(const PathLog& log) {
   std::vector<std::string> all;
   all.reserve(log.writes.size());
@@ -416,7 +431,9 @@ RenderedPath rendered(const PathFinding& path, const TextStyle& style) {
   const std::string title = ink.bold(kTitle);
   std::string out;
   out.reserve(kLineWidth * (path.condition.size() + (path.log ? path.log->writes.size() : 0)));
-  out.append("\n").append(title).append("  ").append(outcome_text(path, ink)) += '\n';
+  out.append("\n").append(title).append("  ").append(outcome_line(path, ink)) += '\n';
+  if (path.answer && path.answer->is_open())
+    Block("open", ink, out).lines(path.answer->open_because, 2);
   if (!path.certain)
     out += ink.warning("  depends on a query that the solver could not decide") + '\n';
   if (path.thrown_at) Block("thrown", ink, out).line("at " + place_text(*path.thrown_at));

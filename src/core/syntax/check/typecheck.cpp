@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <heapsum/syntax/asking.hpp>
 #include <heapsum/syntax/contract.hpp>
 #include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/standard.hpp>
@@ -238,6 +239,8 @@ std::optional<Refusal> qualify(const Program& program, std::vector<std::string>&
   return {};
 }
 
+}  // namespace
+
 std::optional<Refusal> set_entry(Program& program, const std::string& entry) {
   if (entry.empty()) return {};
   std::vector<std::string> whole{entry};
@@ -250,8 +253,6 @@ std::optional<Refusal> set_entry(Program& program, const std::string& entry) {
   program.entry_method = whole[0].substr(dot + 1);
   return {};
 }
-
-}  // namespace
 
 void resolve_field(Field& field, const Symbols& names, Complaints& complaints) {
   resolve(field.type, names, complaints);
@@ -280,7 +281,14 @@ Result<Program, Diagnostics> load(Source source, const std::string& entry,
                                   const std::optional<Keeps>& keeps, bool assumes_tree) {
   auto parsed = parse(std::move(source), entry);
   if (!parsed) return parsed;
-  Program program = std::move(parsed).value();
+  return load_parsed(std::move(parsed).value(), entry, assumed, unfit, contracts, keeps,
+                     assumes_tree);
+}
+
+Result<Program, Diagnostics> load_parsed(Program program, const std::string& entry,
+                                         const std::vector<std::string>& assumed, Unfit unfit,
+                                         const std::optional<ByContract>& contracts,
+                                         const std::optional<Keeps>& keeps, bool assumes_tree) {
   const auto refused = [&](Refusal wrong) {
     return Failure{
         Diagnostics{{program.entry_at, std::move(wrong.message), std::move(wrong.hint)}}};

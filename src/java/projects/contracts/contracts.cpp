@@ -15,6 +15,7 @@
 #include <heapsum/jml/class_files.hpp>
 #include <heapsum/projects/java_options.hpp>
 
+#include "question.hpp"
 #include "related.hpp"
 
 namespace heapsum::programs {
@@ -81,6 +82,11 @@ void write_sources(Contracted& source, const std::string& folder) {
 
 Result<std::optional<Contracted>, std::string> contracted(const Wanted& wanted,
                                                           const std::string& folder) {
+  if (java_options(wanted).asked) {
+    auto asked = with_question(wanted, folder);
+    if (!asked) return Failure{asked.error()};
+    return std::optional(std::move(asked).value());
+  }
   if (!java_options(wanted).jml ||
       (wanted.contracts == Contracts::ignored && java_options(wanted).supposed.empty()))
     return std::optional<Contracted>{};

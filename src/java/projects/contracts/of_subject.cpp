@@ -43,6 +43,7 @@ std::string JavaSubject::read_contracts() {
   if (!contracted_.empty())
     for (Contracted& other : std::exchange(contracted_[0].related, {}))
       contracted_.push_back(std::move(other));
+  if (java_options(wanted_).asked) return impure_calls(contracted_.front(), classes_);
   if (!java_options(wanted_).jml || wanted_.contracts == Contracts::ignored) return {};
   std::vector<std::string> own = beside_;
   own.push_back(name_);
