@@ -7,6 +7,7 @@ import json
 import pathlib
 import subprocess
 import re
+import shlex
 import sys
 import tempfile
 import unittest
@@ -20,6 +21,7 @@ options.add_argument("heapsum", type=pathlib.Path)
 options.add_argument("--pictures", type=pathlib.Path, help="where pictures of what was seen are kept")
 given, rest = options.parse_known_args()
 scratch = tempfile.TemporaryDirectory()
+QUESTIONS = "proofs-tests/cli/questions"
 PAGES = {
     "contains": "view examples/lists/contains.javalite",
     "reverse": "run examples/lists/reverse.javalite --format html",
@@ -35,6 +37,13 @@ PAGES = {
     "listed reverse": "run examples/lists/reverse.javalite --sets listed --format html",
     "merged": "run examples/lists/reverse.javalite --merge all --format html",
     "cache": "run proofs-tests/browser/lru-put.javalite --format html",
+    "assumed": f"check {QUESTIONS}/box.javalite --assume-method ok --format html",
+    "proved": f"check {QUESTIONS}/walk.javalite --entry walk --format html",
+    "trusted": f"check {QUESTIONS}/Till.java --entry larger --format html",
+    "asked": f"run {QUESTIONS}/walk.javalite --k 1 --where result --format html",
+    "kept": "view proofs-tests/browser/counter.javalite --assume-method ok --keeps",
+    "fewer flows": "compare examples/lists/contains.javalite --k 1..2 --modes lazier#,summary --format html",
+    "long": "run examples/lists/reverse.javalite --k 9 --path 9 --format html",
     **{name: f"run proofs-tests/browser/aliases.javalite --entry Main.{name} --format html"
        for name in ("overwritten", "ordered", "classified", "squared")},
 }
@@ -50,7 +59,7 @@ def page(name):
     if not file.exists():
         words = PAGES[name].split()
         done = subprocess.run([given.heapsum, *words, "-o", file], cwd=root)
-        assert done.returncode == (10 if words[0] == "check" else 0), done
+        assert done.returncode == (10 if name == "bug" else 0), done
     return file
 
 
@@ -60,6 +69,12 @@ def findings(name):
     words[0] = "run"
     done = subprocess.run([given.heapsum, *words, "--format", "json"], cwd=root, check=True, capture_output=True)
     return json.loads(done.stdout)
+
+
+def terminal(name: str) -> str:
+    """What the same command prints as text, with single blanks."""
+    words = [word for word in PAGES[name].split() if word not in ("--format", "html")]
+    return " ".join(subprocess.run([given.heapsum, *words], cwd=root, capture_output=True, text=True).stdout.split())
 
 
 def steps_of(path):
@@ -153,7 +168,7 @@ class PageTest(unittest.TestCase):
         self.assertEqual(b.count("#rows .row"), len(cut))
         b.run("(list.outcome.value = '', list.outcome.dispatchEvent(new Event('change')))")
         b.click("#filter")
-        b.keys(*"this.other elem")
+        b.keys(*"this.other and elem")
         b.wait("shown.length < view.run.size")
         fitting = {path["number"] for path in found["paths"]
                    if all(word in " and ".join(path["condition"]) for word in ("this.other", "elem"))}
@@ -204,15 +219,15 @@ class PageTest(unittest.TestCase):
         shown = b.text(".conjuncts").split("\n")
         self.assertEqual([text.strip() for text in shown], path["condition"])
         self.assertEqual(b.count(".steps li"), len(steps_of(path)) + ("where" in path))
-        self.assertEqual(b.count("#path .heap"), 2)
+        self.assertEqual(b.count("#path .heap"), 1)
         self.show_guards()
-        boxes = list(zip(self.texts("#path .heap:nth-child(2) .head")[1:], self.texts("#path .heap:nth-child(2) .of")))
+        boxes = list(zip(self.texts("#path .heap:last-child .head")[1:], self.texts("#path .heap:last-child .of")))
         for thing in path["heap"]["objects"]:
             self.assertIn((thing["name"], thing["class"]), boxes)
         guards = [case["guard"] for fields in [path["heap"]["roots"], *(o["fields"] for o in path["heap"]["objects"])]
                   for field in fields if len(field["cases"]) > 1 for case in field["cases"]]
         for guard in guards:
-            self.assertIn(guard, b.text("#path .heap:nth-child(2) .guards"))
+            self.assertIn(guard, b.text("#path .heap:last-child .guards"))
 
     def test_steps_walk_through_the_source(self):
         b, found = self.browser, findings("contains")
@@ -330,17 +345,17 @@ class PageTest(unittest.TestCase):
             b.wait(f"document.querySelector('.path-title')?.innerText.includes('Path {path['number']}')")
             self.show_guards()
             self.assertNotIn("NaN", b.run("document.querySelector('#path').innerHTML"))
-            self.assertEqual(b.count("#path .heap:nth-child(2) text.head"), 1 + len(path["heap"]["objects"]))
+            self.assertEqual(b.count("#path .heap:last-child text.head"), 1 + len(path["heap"]["objects"]))
             arrows = sum("object" in case for fields in [path["heap"]["roots"], *(o["fields"] for o in path["heap"]["objects"])]
                          for field in fields for case in field["cases"])
-            self.assertEqual(b.count("#path .heap:nth-child(2) .arrow"), arrows)
+            self.assertEqual(b.count("#path .heap:last-child .arrow"), arrows)
 
     def test_what_changed_is_marked(self):
         b = self.browser
         self.open("reverse")
         b.run("void openPath(view.run.size - 1)")
         b.wait("!document.querySelector('#path').hidden")
-        self.assertGreater(b.count("#path .heap:nth-child(2) text.changed"), 0)
+        self.assertGreater(b.count("#path .heap:last-child text.changed"), 0)
         self.assertEqual(b.count("#path .heap:nth-child(1) text.changed"), 0)
 
     def test_java(self):
@@ -547,8 +562,7 @@ class PageTest(unittest.TestCase):
         b.wait("!document.querySelector('#path').hidden")
         b.keys("Escape", "End", "Enter")
         b.wait(f"document.querySelector('.path-title')?.innerText.includes('Path {size}')")
-        self.assertEqual(b.count("#path .heap"), 2)
-
+        self.assertEqual(b.count("#path .heap"), 1)
 
     def test_words_are_found_at_the_end_of_long_conditions(self):
         """Rows have but their beginnings. What is behind rows stays packed."""
@@ -564,6 +578,154 @@ class PageTest(unittest.TestCase):
         b.wait(f"shown.length < view.run.size && shown.includes({path})")
         self.assertEqual(b.run(f"view.run.condition[{path}]"), b.run("window.whole"))
         self.assertTrue(b.run("view.run.packs.every((pack) => pack.paths === null)"))
+
+    def said(self, selector: str) -> str:
+        return " ".join(" ".join(self.texts(f"{selector} p")).split())
+
+    def numbers(self) -> list[int]:
+        return self.browser.run("shown.map((path) => view.run.number[path])")
+
+    def wait_for_path(self, number: int) -> None:
+        self.browser.wait(f"!byId('path').hidden && document.querySelector('.path-title').firstChild.data === 'Path {number}'")
+
+    def test_a_verdict_says_all_that_the_terminal_says(self) -> None:
+        for name, words in (("assumed", "assuming ok"), ("proved", "proved for any number of iterations"),
+                            ("trusted", "Termination is not proved")):
+            self.open(name)
+            self.assertEqual(self.said("#conclusion"), terminal(name))
+            self.assertIn(words, self.browser.text("#panel-verdicts"))
+
+    def test_totals_answers_and_notes_are_those_of_the_terminal(self) -> None:
+        self.open("asked")
+        self.assertRegex(self.said("#answer"), "^where result .* complete paths?$")
+        self.assertTrue(terminal("asked").endswith(self.said("#answer")))
+        self.assertIn("not every input is covered", self.said("#totals"))
+        for statement in self.texts("#totals p"):
+            self.assertIn(" ".join(statement.split()), terminal("asked"))
+        paths = findings("asked")["paths"]
+        self.assertEqual(self.numbers(), [path["number"] for path in paths])
+        self.assertEqual(["may" in row for row in self.texts("#rows .end")], [path["answer"] == "may" for path in paths])
+        self.open("fewer flows")
+        self.assertTrue(terminal("fewer flows").endswith(self.said("#conclusion")))
+        self.assertEqual(self.browser.text("#panel-comparison").count("may cover fewer flows"), 1)
+        self.assertIn("Processor seconds", self.texts("figcaption"))
+
+    def test_uncalled_code_is_not_reached(self) -> None:
+        self.open("proved")
+        rows = [row for row in self.texts("[aria-label=Properties] tbody tr") if "(assert false)" in row]
+        self.assertEqual(["not reached" in row for row in rows], [True])
+
+    def test_an_invariant_failure_has_its_overwritten_writes_and_replays(self) -> None:
+        self.open("kept")
+        self.browser.run("openPath(view.run.outcome.indexOf('invariant failure'))")
+        self.assertEqual(self.texts("#writes dt"), ["-", "1"])
+        self.assertIn("overwritten by write 1", self.texts("#writes dd")[0])
+        heap, command = self.texts("#path pre")
+        words = ["-" if word == "input.json" else word for word in shlex.split(command)[1:]]
+        done = subprocess.run([given.heapsum, *words], cwd=root, input=heap, capture_output=True, text=True, check=True)
+        self.assertIn("1 invariant failure", done.stdout)
+
+    def test_a_click_on_the_text_or_number_of_a_line_filters(self) -> None:
+        b = self.browser
+        self.open("contains")
+        for part, line in ((".code", 7), (".number", 5)):
+            b.click(f"#line-{line} {part}")
+            self.assertEqual(len(self.numbers()), int(b.text(f"#line-{line} button.reach")))
+            self.assertIn(f"comes to line {line}", b.text(".chips"))
+
+    def test_the_address_is_the_state(self) -> None:
+        b = self.browser
+        b.open(f"{page('contains')}#0.5")
+        self.wait_for_path(5)
+        b.run("location.hash = '#0.7'")
+        self.wait_for_path(7)
+        b.click("#line-7 .code")
+        filtered = self.numbers()
+        self.assertEqual(b.run("location.hash"), "#0?line=7")
+        b.ask("POST", "/back")
+        self.wait_for_path(7)
+        self.assertEqual(len(self.numbers()), b.run("view.run.size"))
+        b.ask("POST", "/forward")
+        b.ask("POST", "/refresh")
+        b.wait("document.body.dataset.ready === 'true'")
+        self.assertEqual(self.numbers(), filtered)
+        b.run("location.hash = '#9.999?line=x&step=99999&sort=constructor&tab=none'")
+        b.wait("location.hash === '#0'")
+
+    def test_back_returns_to_the_list_and_to_the_method(self) -> None:
+        b = self.browser
+        self.open("java")
+        first = b.text("#title")
+        b.run("(byId('method').value = 1 - Math.min(view.run.at, 1), byId('method').dispatchEvent(new Event('change')))")
+        b.wait("view.run.size === view.run.total")
+        other = b.run("view.run.at")
+        b.click("#tab-paths")
+        b.click("#row-0")
+        self.wait_for_path(1)
+        self.assertEqual(b.run("location.hash"), f"#{other}.1")
+        b.ask("POST", "/back")
+        b.wait(f"byId('path').hidden && location.hash === '#{other}'")
+        while b.run("location.hash"):
+            b.ask("POST", "/back")
+        b.wait(f"byId('title').textContent === {json.dumps(first)}")
+
+    def test_the_text_filter_matches_a_phrase_or_a_number(self) -> None:
+        b, paths = self.browser, findings("contains")["paths"]
+        self.open("contains")
+        without_head = [path["number"] for path in paths if "this.head = null" in path["condition"]]
+        for text, wanted in (("this.head  = null", without_head), ("#2", [2])):
+            b.run(f"(list.search.value = {json.dumps(text)}, filterByText())")
+            self.assertEqual(self.numbers(), wanted)
+
+    def test_a_large_heap_is_readable_and_zooms(self) -> None:
+        b = self.browser
+        self.open("long")
+        b.run("openPath(0)")
+        scale = "[document.querySelector('#path .heap svg')].map((svg) => svg.clientWidth / svg.viewBox.baseVal.width)[0]"
+        self.assertGreaterEqual(12 * b.run(scale), 11)
+        before = b.run(scale)
+        b.click("#path .zoom-in")
+        self.assertGreater(b.run(scale), 1.2 * before)
+        b.click("#path .whole-window")
+        self.assertEqual(b.run("document.querySelector('.heap.whole').offsetWidth"), b.run("innerWidth"))
+        b.click("#path .zoom-fit")
+        box = "document.querySelector('.whole .drawing')"
+        self.assertEqual(b.run(f"{box}.scrollWidth"), b.run(f"{box}.clientWidth"))
+        b.keys("Escape")
+        self.assertEqual((b.count(".heap.whole"), b.run("view.path")), (0, 0))
+
+    def test_a_failing_path_opens_at_its_failing_line(self) -> None:
+        self.open("contains")
+        failing = next(path for path in findings("contains")["paths"] if path["outcome"] == "null dereference")
+        self.open_path(failing)
+        self.assertEqual(self.browser.run("document.querySelector('.line.here').id"), f"line-{failing['where']['line']}")
+        self.assertIn("ends the path", self.browser.text(".steps [aria-current]"))
+
+    def test_the_focus_survives_next(self) -> None:
+        b = self.browser
+        self.open("contains")
+        last = b.run("view.run.size")
+        b.run(f"openPath({last - 4})")
+        b.click("#next")
+        for number in (last - 2, last - 1):
+            self.wait_for_path(number)
+            self.assertEqual(b.focused(), "next")
+            b.keys("Enter")
+        self.wait_for_path(last)
+        self.assertEqual(b.focused(), "previous")
+
+    def test_paper_has_the_title_of_each_defect(self) -> None:
+        b = self.browser
+        self.open("class")
+        b.click("#tab-paths")
+
+        def use(media: str) -> None:
+            b.ask("POST", "/goog/cdp/execute", {"cmd": "Emulation.setEmulatedMedia", "params": {"media": media}})
+        use("print")
+        self.addCleanup(use, "")
+        b.run("dispatchEvent(new Event('beforeprint'))")
+        self.assertEqual(b.run("[...document.querySelectorAll('.card h2')].filter((one) => one.checkVisibility()).length"),
+                         b.run("found.check.defects.length + found.check.unconfirmed.length"))
 
 
 if __name__ == "__main__":

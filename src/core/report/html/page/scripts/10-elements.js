@@ -63,7 +63,7 @@ function savedFile(name, type, parts) {
 const signs = {
   "returned": ["✓", "good"], "cut": ["✂", "warn"], "excluded": ["⊘", ""], "unsupported": ["?", "warn"],
   "safe": ["✓", "good"], "safe within bounds": ["✓", "good"], "violation": ["✕", "bad"], "inconclusive": ["?", "warn"],
-  "pass": ["✓", "good"], "fail": ["✕", "bad"], "open": ["?", "warn"], "not reached": ["–", ""],
+  "pass": ["✓", "good"], "fail": ["✕", "bad"], "open": ["?", "warn"], "may": ["?", "warn"], "not reached": ["–", ""],
 };
 const signOf = (word) => signs[word] ?? ["✕", "bad"];
 
@@ -76,6 +76,22 @@ function badge(word, text = word) {
 function placeText(where) {
   if (!where.file) return where.column ? `${where.line}:${where.column}` : `line ${where.line}`;
   return where.line ? `${where.file}:${where.line}` : where.file;
+}
+
+/** The statements that the terminal prints, in its words. A margin has blanks, and perhaps a sign. */
+function statementList(statements, id) {
+  const paragraph = ({ margin, text }, at) => text && make("p", { class: statements[at - 1]?.text === "" ? "opening" : null, style: `margin-left:${margin.search(/\S|$/)}ch` },
+    margin.trim() ? make("span", { class: "sign" }, `${margin.trim()} `) : null, make("span", {}, text));
+  return make("div", { class: "statements", id }, statements.map(paragraph).filter(Boolean));
+}
+
+/** A button that is disabled would lose the keyboard's focus, so its partner takes it. */
+function disableEither(back, on, isFirst, isLast) {
+  const focused = document.activeElement;
+  back.disabled = isFirst;
+  on.disabled = isLast;
+  if (focused === back && isFirst) on.focus();
+  if (focused === on && isLast) back.focus();
 }
 
 function table(heads, rows, label) {

@@ -69,12 +69,13 @@ class Run {
     const ofRun = (name) => partsOf(name).filter((one) => one.dataset.run === String(at));
     this.places = JSON.parse(ofRun("places")[0].textContent);
     this.leftOut = JSON.parse(ofRun("left-out")[0].textContent);
+    [this.totals, this.answer, this.replay] = ["totals", "answer", "replay"].map((name) => JSON.parse(ofRun(name)[0].textContent));
     this.total = Number(part.dataset.count) - this.leftOut.rows;
     this.rowParts = ofRun("rows");
     this.textPacks = packsOf(ofRun("texts"));
     this.packs = packsOf(ofRun("behind"));
     this.inPacks = this.packs.reduce((sum, pack) => sum + pack.count, 0);
-    this.number = []; this.outcome = []; this.place = []; this.label = []; this.condition = []; this.cases = []; this.certain = [];
+    this.number = []; this.outcome = []; this.place = []; this.label = []; this.condition = []; this.cases = []; this.certain = []; this.may = [];
     this.steps = new Numbers(); this.stepsEnd = [];
     this.lines = new Numbers(); this.linesEnd = [];
     this.recent = []; this.whole = false; this.repeated = [];
@@ -98,9 +99,9 @@ class Run {
     }
   }
 
-  addRow([number, outcome, place, label, condition, cases, certain, steps, lines]) {
+  addRow([number, outcome, place, label, condition, cases, certain, steps, lines, may]) {
     this.number.push(number); this.outcome.push(outcome); this.place.push(place); this.label.push(label);
-    this.condition.push(condition); this.cases.push(cases); this.certain.push(certain);
+    this.condition.push(condition); this.cases.push(cases); this.certain.push(certain); this.may.push(may);
     this.addSteps(steps);
     this.stepsEnd.push(this.steps.size);
     this.lines.add(lines);
@@ -161,13 +162,13 @@ class Run {
   /** The document that --format json writes. */
   async saved() {
     const parts = [];
-    const { paths, complete, reasons, stats, ...head } = this.document;
+    const { paths, answers, complete, reasons, stats, ...head } = this.document;
     parts.push(JSON.stringify(head).slice(0, -1), ',"paths":[\n');
     for (const pack of this.packs) {
       const all = pack.paths ?? await unpacked(pack.part);
       parts.push(pack.first ? ",\n" : "", all.map((one) => JSON.stringify(one.path)).join(",\n"));
     }
-    parts.push("\n],", JSON.stringify({ complete, reasons, stats }).slice(1));
+    parts.push("\n],", JSON.stringify({ answers, complete, reasons, stats }).slice(1));
     return parts;
   }
 }
@@ -177,6 +178,7 @@ const found = {
   runs: partsOf("run").map((part, at) => new Run(at, part)),
   check: onlyPart("check"), tests: onlyPart("tests") ?? [], folds: onlyPart("folds") ?? [],
   comparison: onlyPart("comparison"), probability: onlyPart("probability"),
+  statements: onlyPart("statements") ?? [], processorSeconds: onlyPart("processor-seconds"),
 };
 /** What is looked at. Lists of functions are called when it changes. */
-const view = { run: found.runs[0] ?? null, path: null, step: null, line: null };
+const view = { run: found.runs[0] ?? null, path: null, step: null, line: null, tab: null };

@@ -24,6 +24,13 @@ function coloured(text) {
   return pieces;
 }
 
+/** The whole row does what its count does. A chip has its own filter, and a selection of text is no click. */
+function clickOnLine(event, line) {
+  if (!view.run || event.target.closest("button, .marks") || !getSelection().isCollapsed) return;
+  if (sourceRows[line - 1].row.querySelector("button.reach")) onlyPaths({ line });
+  else say(`No path comes to line ${line}`);
+}
+
 function showSource() {
   const list = byId("source-lines");
   byId("source-name").textContent = source ? source.name : "The source is not here";
@@ -36,7 +43,7 @@ function showSource() {
     const deep = text.match(/^\s*/)[0].length + 2;
     const reach = make("span", { class: "reach" });
     const marks = make("span", { class: "marks" });
-    const row = make("div", { class: "line", role: "listitem", id: `line-${at + 1}` },
+    const row = make("div", { class: "line", role: "listitem", id: `line-${at + 1}`, onclick: (event) => clickOnLine(event, at + 1) },
       make("span", { class: "number" }, String(at + 1)), reach,
       make("span", { class: "what" }, make("span", { class: "code", style: `--deep:${deep}ch` }, coloured(text) , "\u200b"), marks));
     sourceRows.push({ row, reach, marks });

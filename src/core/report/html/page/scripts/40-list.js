@@ -1,10 +1,11 @@
 // The list of paths: filtered, sorted, and only the rows in sight are elements.
 
 const rowHeight = 80;
-const filter = { text: "", outcome: "", line: null, step: null, end: null, sort: "number", down: false };
+const noFilter = { text: "", outcome: "", line: null, step: null, end: null, sort: "number", down: false };
+const filter = { ...noFilter };
 let shown = [];      // the paths that the filter lets through, in order
 let chosen = 0;      // of these, the one with the cursor
-const list = { rows: null, spacer: null, chips: null, count: null, outcome: null, search: null };
+const list = { rows: null, spacer: null, chips: null, count: null, outcome: null, search: null, sort: null, turn: null, answer: null };
 
 const sorts = {
   number: ["number", (run, path) => path],
@@ -18,18 +19,18 @@ function isLetThrough(run, path) {
   if (filter.end !== null && run.place[path] !== filter.end) return false;
   if (filter.line !== null && !run.linesOf(path).includes(filter.line)) return false;
   if (filter.step !== null && !run.stepsOf(path).includes(filter.step)) return false;
-  return filter.words.every((word) => run.words(path).includes(word));
+  return filter.phrases.every((phrase) => (/^#\d+$/.test(phrase) ? phrase === `#${run.number[path]}` : run.words(path).includes(phrase)));
 }
 
 /** What text is looked for in. */
 Run.prototype.words = function (path) {
   const where = this.places[this.place[path]]?.where;
-  return `${this.number[path]} ${this.outcome[path]} ${this.label[path]} ${where ? placeText(where) + " " + where.text : ""} ${this.condition[path]}`.toLowerCase();
+  return `${this.number[path]} ${this.may[path] ? "may " : ""}${this.outcome[path]} ${this.label[path]} ${where ? placeText(where) + " " + where.text : ""} ${this.condition[path]}`.toLowerCase();
 };
 
 function refilter(keepPlace = false) {
   const run = view.run;
-  filter.words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
+  filter.phrases = filter.text.toLowerCase().replace(/\s+/g, " ").split(" and ").map((phrase) => phrase.trim()).filter(Boolean);
   shown = [];
   for (let path = 0; path < run.size; ++path) if (isLetThrough(run, path)) shown.push(path);
   const key = sorts[filter.sort][1];
@@ -40,13 +41,30 @@ function refilter(keepPlace = false) {
   }
   if (!keepPlace) { chosen = 0; list.rows.scrollTop = 0; }
   showChips();
+  markChosenLine();
   drawRows();
+}
+
+/** The controls show the filter. */
+function showFilter() {
+  list.search.value = filter.text;
+  list.outcome.value = filter.outcome;
+  list.sort.value = filter.sort;
+  list.turn.setAttribute("aria-pressed", String(filter.down));
+  list.turn.textContent = filter.down ? "↓" : "↑";
+}
+
+function changeFilter(what) {
+  Object.assign(filter, what);
+  showFilter();
+  refilter();
+  noteAddress();
 }
 
 function showChips() {
   const run = view.run;
   const chip = (text, what) => make("button", { type: "button", class: "chip", "aria-label": `${text}: remove this filter`,
-    onclick: () => { Object.assign(filter, what); refilter(); markChosenLine(); } }, text, " ✕");
+    onclick: () => { changeFilter(what); list.rows.focus(); } }, text, " ✕");
   const side = (step) => {
     const place = run.places[step >> 1];
     return `${placeText(place.where)}: ${place.subject} ${sideWords[place.kind][1 - (step & 1)]}`;
@@ -66,13 +84,9 @@ function markChosenLine() {
 
 /** From the source: the paths with one thing in common. */
 function onlyPaths(what) {
-  Object.assign(filter, { line: null, step: null, end: null, outcome: "", text: "" }, what);
-  list.search.value = "";
-  list.outcome.value = "";
   showTab("paths");
   showList();
-  refilter();
-  markChosenLine();
+  changeFilter({ line: null, step: null, end: null, outcome: "", text: "", ...what });
   list.rows.focus();
   say(plural(shown.length, "path"));
 }
@@ -105,7 +119,7 @@ function rowElement(run, at) {
   return make("div", { class: "row", role: "option", id: `row-${at}`, "aria-posinset": at + 1, "aria-setsize": shown.length,
       "aria-selected": String(at === chosen), style: `top:${at * rowHeight}px`, onclick: () => { chosen = at; openPath(path); } },
     make("span", { class: "nr" }, `#${run.number[path]}`),
-    make("span", { class: "end" }, badge(run.outcome[path]), make("code", { class: "label" }, endText(run, path)),
+    make("span", { class: "end" }, run.may[path] ? badge("may") : null, badge(run.outcome[path]), make("code", { class: "label" }, endText(run, path)),
       run.certain[path] ? null : make("span", { class: "badge warn" }, "uncertain")),
     make("span", { class: "size" }, plural(run.length(path), "step"), cases ? ` · ${plural(cases, "case")}` : ""),
     conditionElement(run, at));
@@ -144,27 +158,33 @@ function listKey(event) {
   event.stopPropagation();
 }
 
-/** By words: long conditions are read first, once. */
+/** A text is looked for in whole conditions, so the long ones are read first, once. */
+async function readConditions(run) {
+  if (!filter.text || run.size !== run.total || run.hasWhole) return;
+  say("Reading long conditions …");
+  await (run.readingWhole ??= run.readWhole());
+}
+
+/** Only the first letter of a text makes an entry in the browser's history. */
 async function filterByText() {
-  const run = view.run;
+  const run = view.run, isEdit = Boolean(filter.text && list.search.value);
+  if (filter.text === list.search.value) return;
   filter.text = list.search.value;
-  if (filter.text && run.size === run.total && !run.hasWhole) {
-    say("Reading long conditions …");
-    await run.readWhole();
-  }
+  noteAddress(isEdit);
+  await readConditions(run);
   if (view.run === run) refilter();
 }
 
 function listTools() {
-  list.search = make("input", { type: "search", id: "filter", placeholder: "Filter by words", "aria-label": "Filter paths by text",
+  list.search = make("input", { type: "search", id: "filter", placeholder: "Filter: x = null, or #4", "aria-label": "Filter paths by text",
     oninput: () => { clearTimeout(listTools.timer); listTools.timer = setTimeout(filterByText, 120); },
     onkeydown: (event) => { if (event.key === "ArrowDown" || event.key === "Enter") { clearTimeout(listTools.timer); filterByText().then(() => list.rows.focus()); event.preventDefault(); } } });
-  list.outcome = make("select", { id: "outcome", onchange: () => { filter.outcome = list.outcome.value; refilter(); } });
-  const sort = make("select", { id: "sort", onchange: () => { filter.sort = sort.value; refilter(); } },
+  list.outcome = make("select", { id: "outcome", onchange: () => changeFilter({ outcome: list.outcome.value }) });
+  list.sort = make("select", { id: "sort", onchange: () => changeFilter({ sort: list.sort.value }) },
     Object.entries(sorts).map(([value, [text]]) => make("option", { value }, text)));
-  const turn = make("button", { type: "button", id: "turn", "aria-label": "Reverse the order", "aria-pressed": "false",
-    onclick: () => { filter.down = !filter.down; turn.setAttribute("aria-pressed", String(filter.down)); turn.textContent = filter.down ? "↓" : "↑"; refilter(); } }, "↑");
-  return make("div", { class: "tools" }, list.search, make("label", {}, "Outcome", list.outcome), make("label", {}, "Sort by", sort), turn);
+  list.turn = make("button", { type: "button", id: "turn", "aria-label": "Reverse the order", "aria-pressed": "false",
+    onclick: () => changeFilter({ down: !filter.down }) }, "↑");
+  return make("div", { class: "tools" }, list.search, make("label", {}, "Outcome", list.outcome), make("label", {}, "Sort by", list.sort), list.turn);
 }
 
 function showOutcomes() {
@@ -179,5 +199,6 @@ function listPanel() {
   list.chips = make("div", { class: "chips", role: "group", "aria-label": "What is shown" });
   list.spacer = make("div", { class: "spacer", role: "presentation" });
   list.rows = make("div", { class: "rows", id: "rows", role: "listbox", tabindex: "0", "aria-label": "Paths", onkeydown: listKey, onscroll: () => drawRows() }, list.spacer);
-  return [listTools(), list.chips, list.rows];
+  list.answer = make("div", { class: "answer" });
+  return [list.answer, listTools(), list.chips, list.rows];
 }

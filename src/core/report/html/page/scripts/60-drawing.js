@@ -174,12 +174,14 @@ let drawings = 0;
 function drawnHeap(heap, title) {
   const tip = `tip-${++drawings}`;
   const marks = new Marks(), boxes = boxesOf(heap, marks), { width, height } = placed(boxes);
-  const svg = make("svg", { width, height, style: `min-width:${Math.round(0.7 * width)}px`, viewBox: `0 0 ${width} ${height}`, role: "group", "aria-label": `${title}. ${inWords(heap)}` },
+  const svg = make("svg", { width, height, viewBox: `0 0 ${width} ${height}`, role: "group", "aria-label": `${title}. ${inWords(heap)}` },
     make("defs", {}, make("marker", { id: tip, viewBox: "0 0 8 8", refX: 1, refY: 4, markerWidth: 8, markerHeight: 8, markerUnits: "userSpaceOnUse", orient: "auto" },
       make("path", { class: "tip", d: "M0,0 L8,4 L0,8 z" }))),
     boxes.map(boxElement), boxes.flatMap((box) => box.lines.filter((line) => line.to).map((line) => arrow(box, line, tip))));
-  return make("figure", { class: "heap" }, make("figcaption", {}, title), make("div", { class: "drawing", tabindex: "0" }, svg),
+  const figure = make("figure", { class: "heap" }, make("figcaption", {}, title), make("div", { class: "drawing", tabindex: "0" }, svg),
     marks.all.size ? make("ul", { class: "guards", "aria-label": "Guards" }, [...marks.all].map(([guard, letter]) => make("li", {}, make("b", {}, letter), guard))) : null);
+  figure.append(zoomTools(figure, width, height));
+  return figure;
 }
 
 const valueText = (field) => field.cases.map((one) => (field.cases.length > 1 ? `${one.value} if ${one.guard}` : one.value)).join(", or ");

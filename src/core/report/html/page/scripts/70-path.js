@@ -39,7 +39,7 @@ function goToStep(at) {
   if (top < box.scrollTop || top > box.scrollTop + box.clientHeight - 30) box.scrollTop = top - box.clientHeight / 2;
   const where = pathView.steps[at];
   if (isHome(where)) pointAt(where.line);
-  for (const [button, limit] of pathView.walk ?? []) button.disabled = at === limit();
+  disableEither(...pathView.walk, at === 0, at === pathView.steps.length - 1);
 }
 
 /** Left and right of a number: "2 of 5". */
@@ -49,7 +49,7 @@ function walker(label, count, start, show) {
   const move = (by) => { if (at + by < 0 || at + by >= count()) return; at += by; update(); show(at); };
   const back = make("button", { type: "button", "aria-label": `Previous ${label}`, onclick: () => move(-1) }, "‹");
   const on = make("button", { type: "button", "aria-label": `Next ${label}`, onclick: () => move(1) }, "›");
-  const update = () => { text.textContent = `${at + 1} of ${count()}`; back.disabled = at <= 0; on.disabled = at + 1 >= count(); };
+  const update = () => { text.textContent = `${at + 1} of ${count()}`; disableEither(back, on, at <= 0, at + 1 >= count()); };
   update();
   return { element: make("span", { class: "bar-line" }, back, text, on), move };
 }
@@ -80,10 +80,12 @@ function foldedRows(path) {
     `${call.method}(${call.arguments.join(", ")})${call.result ? ` = ${call.result}` : ""}${call.guard === "true" ? "" : ` if ${call.guard}`}`]);
 }
 
-function effectSections(path) {
-  const names = definitionRows(definitionsFor(ownTexts(path), path));
+/** `writes` has the rows of the terminal, if some writes are overwritten. */
+function effectSections({ path, writes }) {
+  const rows = writes ? definitionRows(writes) : writeRows(path);
+  const names = definitionRows(definitionsFor([...ownTexts(path), ...rows.flat()], path));
   const hasLateReads = path.writes && [...ownTexts(path), ...names.flat()].some((text) => /@\d/.test(text));
-  return [formulaSection("folded", "Folded calls of the invariant", foldedRows(path)), formulaSection("writes", "Writes", writeRows(path)), formulaSection("names", "Short names", names),
+  return [formulaSection("folded", "Folded calls of the invariant", foldedRows(path)), formulaSection("writes", "Writes", rows), formulaSection("names", "Short names", names),
     hasLateReads ? make("p", { class: "soft" }, make("code", {}, "a.f"), " is a field at the start, and ", make("code", {}, "a.f@2"), " is that field after write 2.") : null];
 }
 
@@ -94,6 +96,13 @@ function heapNames(path, heaps) {
   return formulaSection("heap-names", "Short names in the heap", definitionRows(definitionsFor(texts, path).filter((one) => !above.has(one))));
 }
 
+/** No field is marked, and no object has come or gone. */
+function isUnchanged(first, last) {
+  const statics = (heap) => JSON.stringify((heap.statics ?? []).map((field) => [field.name, valueText(field)]));
+  return first.objects.length === last.objects.length && first.objects.every((object) => !object.gone) && statics(first) === statics(last)
+    && last.objects.every((object) => object.input && object.fields.every((field) => field.before === undefined));
+}
+
 function drawPathHeaps() {
   const { path, start, changed, cases, box } = pathView.heaps;
   const one = pathView.one ? cases.all[pathView.at] : null;
@@ -102,7 +111,8 @@ function drawPathHeaps() {
   const which = !one ? "" : one.aliases ? `, with ${plural(one.aliases, "alias", "aliases")}` : ", without aliases";
   box.replaceChildren(make("div", {},
     one && !one.isChecked ? make("p", { class: "note", id: "unchecked" }, "The page cannot evaluate every test of this path, so the path may exclude this heap.") : null,
-    make("div", { class: "heaps" }, drawnHeap(first, `At the start${which}`), drawnHeap(last, "At the end")), heapNames(path, [first, last])));
+    make("div", { class: "heaps" }, isUnchanged(first, last) ? drawnHeap(last, `At the start and, unchanged, at the end${which}`)
+      : [drawnHeap(first, `At the start${which}`), drawnHeap(last, "At the end")]), heapNames(path, [first, last])));
 }
 
 /** The switch between the guarded picture and single heaps. */
@@ -142,22 +152,22 @@ function literalText({ objects, ...rest }) {
 function inputSection(path) {
   if (!path.witness) return null;
   const text = literalText(path.witness);
-  const subject = view.run.document.subject;
+  const title = make("h3", {}, path.answer === "holds" ? "An input for which the expression holds" : "An input that takes it");
   if (path.witness_in_java !== undefined)
-    return make("section", {}, make("h3", {}, "An input that takes it"), path.witness_in_java ? codeBox(path.witness_in_java, "the input") : null,
+    return make("section", {}, title, path.witness_in_java ? codeBox(path.witness_in_java, "the input") : null,
       make("p", { class: "soft" }, "Whatever is not named is null, false or 0. ",
         make("button", { type: "button", onclick: () => savedFile("input.json", "application/json", [text]) }, "Save for --heap")));
-  return make("section", {}, make("h3", {}, "An input that takes it"), codeBox(text, "the input"),
-    make("p", { class: "soft" }, "Saved as input.json, it is replayed by "), codeBox(`heapsum run ${subject.file} --entry ${subject.entry} --mode concrete --heap input.json`, "the command"));
+  return make("section", {}, title, codeBox(text, "the input"),
+    make("p", { class: "soft" }, "Saved as input.json, it is replayed by "), codeBox(view.run.replay, "the command"));
 }
 
 function pathTools(at) {
   const to = (by) => () => { chosen = at + by; openPath(shown[chosen]); };
   return make("div", { class: "bar-line" },
     make("button", { type: "button", id: "back", onclick: closePath }, "← All paths"), make("span", { class: "grow" }),
-    make("button", { type: "button", disabled: at <= 0, onclick: to(-1), "aria-label": "Previous path" }, "‹ Previous"),
+    make("button", { type: "button", id: "previous", disabled: at <= 0, onclick: to(-1), "aria-label": "Previous path" }, "‹ Previous"),
     make("span", { class: "soft" }, `${grouped(at + 1)} of ${grouped(shown.length)}`),
-    make("button", { type: "button", disabled: at + 1 >= shown.length, onclick: to(1), "aria-label": "Next path" }, "Next ›"));
+    make("button", { type: "button", id: "next", disabled: at + 1 >= shown.length, onclick: to(1), "aria-label": "Next path" }, "Next ›"));
 }
 
 function stepSection(path) {
@@ -165,12 +175,13 @@ function stepSection(path) {
   const count = pathView.steps.length;
   const walk = (by) => make("button", { type: "button", "aria-label": by < 0 ? "Previous step" : "Next step", onclick: () => goToStep(view.step + by) }, by < 0 ? "‹" : "›");
   const back = walk(-1), on = walk(1);
-  pathView.walk = [[back, () => 0], [on, () => count - 1]];
+  pathView.walk = [back, on];
   return make("section", {}, make("div", { class: "bar-line" }, make("h3", {}, "Steps"), count ? [back, on] : null, make("span", { class: "soft" }, count ? "A click on a step shows its line." : "The path has no decisions.")), count ? rows : null);
 }
 
 function pathNotes(path) {
   const notes = [];
+  if (path.open_because) notes.push(`The expression may hold here: ${path.open_because}.`);
   if (!path.certain) notes.push("This path depends on a query that the solver could not decide, so it may be infeasible.");
   const bound = path.left_out_by;
   if (bound) notes.push(`Larger inputs ${bound.certain ? "are" : "may be"} left out of this path by ${bound.option}.`);
@@ -183,12 +194,13 @@ async function openPath(path) {
   if (shown[chosen] !== path) chosen = Math.max(0, shown.indexOf(path));
   const known = await run.behind(path);
   if (view.path !== path || view.run !== run) return;
-  history.replaceState(null, "", `#${run.at}.${run.number[path]}`);
-  const title = make("h2", { class: "path-title", tabindex: "-1" }, `Path ${run.number[path]}`, badge(run.outcome[path]), make("code", {}, known?.path.result ?? endText(run, path)));
+  noteAddress();
+  const focused = pathView.element.contains(document.activeElement) ? document.activeElement.id : "";
+  const title = make("h2", { class: "path-title", tabindex: "-1" }, `Path ${run.number[path]}`, run.may[path] ? badge("may") : null, badge(run.outcome[path]), make("code", {}, known?.path.result ?? endText(run, path)));
   const conjuncts = known ? known.path.condition : run.condition[path].split(" and ").filter(Boolean);
   pathView.steps = [];
   pathView.heaps = pathView.walkHeaps = null;
-  const parts = known ? [effectSections(known.path), heapSection(known), pathNotes(known.path), stepSection(known.path), inputSection(known.path)]
+  const parts = known ? [effectSections(known), heapSection(known), pathNotes(known.path), stepSection(known.path), inputSection(known.path)]
     : [make("p", { class: "note" }, "The page has no room for the steps and heaps of this path. ", make("code", {}, `heapsum run … --path ${run.number[path]}`), " shows it.")];
   pathView.element.replaceChildren(pathTools(chosen), title, make("section", {}, make("h3", {}, "Condition"), conjuncts.length
     ? make("ul", { class: "conjuncts", tabindex: "0", "aria-label": "Condition" }, conjuncts.map((text) => make("li", {}, text))) : make("p", {}, "Every input takes this path.")), ...parts.flat().filter(Boolean));
@@ -196,8 +208,10 @@ async function openPath(path) {
   pathView.element.hidden = false;
   pathView.element.scrollTop = 0;
   view.step = null;
-  if (pathView.steps.length) goToStep(0);
-  title.focus({ preventScroll: true });
+  pointAt(0);
+  if (pathView.steps.length) goToStep(signOf(run.outcome[path])[1] === "bad" ? pathView.steps.length - 1 : 0);
+  const walkers = ["previous", "next"].includes(focused) ? [focused, "previous", "next"].map(byId) : [];
+  (walkers.find((button) => !button.disabled) ?? title).focus({ preventScroll: true });
 }
 
 function showList() {
@@ -209,8 +223,8 @@ function showList() {
 }
 
 function closePath() {
-  history.replaceState(null, "", " ");
   showList();
+  noteAddress();
   moveTo(chosen);
   list.rows.focus();
 }

@@ -1,7 +1,7 @@
 // What `check` found: verdict, defects with their inputs drawn, properties, methods, tests.
 
 const verdictWords = {
-  safe: "Safe: nothing can fail", "safe within bounds": "Safe within bounds: nothing fails within the bounds that were accepted", violation: "Violation: a counterexample was found and reproduced", inconclusive: "Inconclusive: not every input was covered",
+  safe: "Safe: nothing fails, under the assumptions stated below", "safe within bounds": "Safe within bounds: nothing fails within the bounds that were accepted", violation: "Violation: a counterexample was found and reproduced", inconclusive: "Inconclusive: not every input was covered",
 };
 
 function reasonList(reasons) {
@@ -10,7 +10,7 @@ function reasonList(reasons) {
 
 function placeButton(where) {
   if (!isHome(where)) return make("code", {}, placeText(where));
-  return make("button", { type: "button", class: "plain", "aria-label": `Show line ${where.line}`, onclick: () => { showSourceTab(); pointAt(where.line); } }, make("code", {}, placeText(where)));
+  return make("button", { type: "button", class: "plain", "aria-label": `Show line ${where.line}`, onclick: () => { showSourceTab(); noteAddress(); pointAt(where.line); } }, make("code", {}, placeText(where)));
 }
 
 /** A defect's condition has its tests, and then the entries that explain their short names. */
@@ -30,6 +30,7 @@ function symbolicInput(defect) {
     make("section", {}, make("h3", {}, "Counterexample"), codeBox(defect.call, "the call"),
       defect.heap?.objects.length ? drawnHeap(defect.heap, "The input") : null,
       defect.input ? make("details", {}, make("summary", {}, "as --heap reads it"), codeBox(literalText(defect.input), "the input")) : null),
+    defect.values?.length ? make("section", {}, make("h3", {}, "Values"), reasonList(defect.values)) : null,
     failingInputs(defect.condition),
     steps.length ? make("details", {}, make("summary", {}, plural(steps.length, "step")), make("ol", {}, steps)) : null,
   ];
@@ -85,13 +86,12 @@ function methodTable(methods) {
 
 function verdictPanel() {
   const { verdict, properties, methods } = found.check;
-  const counts = (standing) => properties.filter((one) => one.standing === standing).length;
   const section = (title, ...what) => make("section", {}, make("h3", {}, title), ...what);
   return [
     make("p", { class: `verdict ${verdict}` }, make("span", { class: "sign", "aria-hidden": "true" }, signOf(verdict)[0]), verdictWords[verdict]),
-    make("p", { class: "soft", style: "margin-top:.5rem" }, `${plural(properties.length, "property", "properties")}: ${counts("fail")} fail, ${counts("open")} open, ${counts("pass")} pass, ${counts("not reached")} not reached.`),
     ...defectCards(),
-    ...methods.filter((one) => one.state_search?.sentence).map((one) => make("p", { class: "note" }, `${one.entry}: ${one.state_search.sentence}`)),
+    section("What the verdict rests on", statementList(found.statements, "conclusion")),
+    ...methods.filter((one) => one.state_search?.sentence && !found.statements.some(({ text }) => text === one.state_search.sentence)).map((one) => make("p", { class: "note" }, `${one.entry}: ${one.state_search.sentence}`)),
     ...(found.tests.length ? [section("Tests that reproduce the defects", ...found.tests.flatMap((test) => [make("p", { class: "mono soft" }, test.file), codeBox(test.text, test.file)]))] : []),
     section("Methods", methodTable(methods)),
     section("Properties", properties.length ? propertyTable(properties) : make("p", {}, "Nothing in it can fail.")),

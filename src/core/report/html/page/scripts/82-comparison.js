@@ -65,15 +65,14 @@ function curve(rows, title, value, estimate = () => null) {
 }
 
 function comparisonPanel() {
-  const { rows, flow_differences: differences } = found.comparison;
+  const rows = found.comparison.rows.map((row, at) => ({ ...row, figures: row.figures && { ...row.figures, processorSeconds: found.processorSeconds[at] } }));
   const reasons = [...new Set(rows.flatMap((row) => row.figures?.reasons ?? []))];
   const configurations = [...new Set(rows.map((row) => `${row.column}: ${row.configuration}`))];
   return [
     make("section", {}, make("h3", {}, "Paths and seconds against k"), make("div", { class: "curves" },
-      curve(rows, "Paths", (figures) => figures.paths.complete, (row) => row.estimate), curve(rows, "Seconds", (figures) => figures.seconds))),
-    make("section", { class: "comparison" }, make("h3", {}, "Table"), comparisonTable(found.comparison)),
+      curve(rows, "Paths", (figures) => figures.paths.complete, (row) => row.estimate), curve(rows, "Processor seconds", (figures) => figures.processorSeconds))),
+    make("section", { class: "comparison" }, make("h3", {}, "Table"), comparisonTable(found.comparison), statementList(found.statements, "conclusion")),
     make("section", {}, make("h3", {}, "Configurations"), make("ul", {}, configurations.map((text) => make("li", {}, make("code", {}, text))))),
-    differences ? make("section", {}, make("h3", {}, "Not all modes found equally many flows"), reasonList(differences.map((one) => one.text))) : null,
     reasons.length ? make("section", {}, make("h3", {}, "Not every input is covered"), reasonList(reasons)) : null,
   ].filter(Boolean);
 }

@@ -3,7 +3,7 @@
 const tabs = [];
 
 function runPanel() {
-  const run = view.run, { stats, reasons, complete, options } = run.document;
+  const run = view.run, { stats, options } = run.document;
   const row = (name, value) => [name, typeof value === "object" && value !== null ? JSON.stringify(value) : String(value ?? "none")];
   const name = `${run.entry.replace(/[^\w.-]+/g, "_")}.json`;
   const leftOut = [
@@ -12,8 +12,7 @@ function runPanel() {
   ].filter(Boolean);
   return [
     ...leftOut.map((text) => make("p", { class: "note" }, text)),
-    make("section", {}, make("h3", {}, reasons.length ? "Not every input is covered" : "Every input is covered"), reasonList(reasons) ?? make("p", {}, "No bound and no limit left anything out.")),
-    complete ? null : make("p", { class: "note" }, "The exploration was stopped before its end."),
+    make("section", {}, make("h3", {}, "Totals"), statementList(run.totals, "totals")),
     make("section", {}, make("h3", {}, "Figures"), table([{ text: "Figure" }, { text: "Value", figure: true }],
       Object.entries({ ...stats.paths.by_outcome, cut: stats.paths.cut, excluded: stats.paths.excluded, states: stats.states, steps: stats.steps, "solver queries": stats.queries.total,
         seconds: seconds(stats.seconds), "seconds in solvers": seconds(stats.solver_seconds), "peak memory, MB": (stats.peak_memory_bytes / 1e6).toFixed(1) }).map(([key, value]) => row(key, typeof value === "number" ? grouped(value) : value)), "Figures")),
@@ -25,13 +24,14 @@ function runPanel() {
 
 function addTab(id, name, content, ...classes) {
   const panel = make("div", { class: ["panel", ...classes].join(" "), id: `panel-${id}`, role: "tabpanel", "aria-labelledby": `tab-${id}`, hidden: true }, content);
-  const button = make("button", { type: "button", role: "tab", id: `tab-${id}`, "aria-controls": `panel-${id}`, "aria-selected": "false", tabindex: "-1", onclick: () => showTab(id) }, name);
+  const button = make("button", { type: "button", role: "tab", id: `tab-${id}`, "aria-controls": `panel-${id}`, "aria-selected": "false", tabindex: "-1", onclick: () => { showTab(id); noteAddress(); } }, name);
   tabs.push({ id, button, panel });
   byId("tabs").append(button);
   byId("panels").append(panel);
 }
 
 function showTab(id) {
+  view.tab = id;
   document.body.classList.toggle("showing-source", id === "source");
   for (const tab of tabs) {
     const is = tab.id === id;
@@ -54,6 +54,7 @@ function tabKey(event) {
   if (to === undefined || at < 0) return;
   const tab = seen[(to + seen.length) % seen.length];
   showTab(tab.id);
+  noteAddress();
   tab.button.focus();
   event.preventDefault();
 }
@@ -61,12 +62,13 @@ function tabKey(event) {
 function pageKey(event) {
   if (event.ctrlKey || event.metaKey || event.altKey || byId("keys").open) return;
   const writes = event.target.matches("input, select, textarea");
+  if (event.key === "Escape" && leaveWholeWindow()) return;
   if (event.key === "Escape" && view.path !== null) { closePath(); return; }
   if (writes) { if (event.key === "Escape") event.target.blur(); return; }
   const isPath = view.path !== null;
   const to = (by) => { if (shown[chosen + by] !== undefined) { chosen += by; openPath(shown[chosen]); } };
   const keys = {
-    "/": () => { if (!view.run) return; showTab("paths"); if (isPath) showList(); list.search.focus(); list.search.select(); },
+    "/": () => { if (!view.run) return; showTab("paths"); if (isPath) showList(); noteAddress(); list.search.focus(); list.search.select(); },
     "?": () => byId("keys").showModal(),
     "n": () => isPath && to(1), "p": () => isPath && to(-1),
     ".": () => isPath && goToStep(view.step + 1), ",": () => isPath && goToStep(view.step - 1),
@@ -83,7 +85,7 @@ const verdictOf = (run) => found.check?.methods[run.at]?.verdict;
 /** The defect that the page of a class opens on. */
 function firstDefect() {
   const isClass = found.runs.length !== 1 || Boolean(source?.at);
-  return isClass && !location.hash ? found.check?.defects[0] : undefined;
+  return isClass ? found.check?.defects[0] : undefined;
 }
 
 function showFacts() {
@@ -93,18 +95,21 @@ function showFacts() {
   const facts = [];
   if (about) {
     facts.push(about.mode, `k ${about.k ?? "none"}`, `unwind ${about.unwind ?? "none"}`);
+    facts.push(...(about.assumed ?? []).map((invariant) => `assuming ${invariant}`));
     facts.push(plural(view.run.total + view.run.leftOut.rows, "path"), view.run.document.reasons.length ? "not every input is covered" : "every input is covered");
   }
   if (found.check) facts.unshift(badge(view.run ? verdictOf(view.run) : found.check.verdict));
   byId("facts").replaceChildren(...facts.map((fact) => (typeof fact === "string" ? make("span", {}, fact) : make("span", {}, fact))));
 }
 
-async function lookAt(run, onMarked = () => {}) {
+async function lookAt(run) {
   view.run = run;
   shown = [];
   view.path = null;
   Object.assign(filter, { line: null, step: null, end: null, outcome: "", text: "" });
-  list.search.value = "";
+  byId("method").value = String(run.at);
+  list.answer.replaceChildren(...(run.answer.length ? [statementList(run.answer, "answer")] : []));
+  showFilter();
   showFacts();
   showList();
   refilter();
@@ -114,13 +119,23 @@ async function lookAt(run, onMarked = () => {}) {
   if (view.run !== run) return;
   update();
   markLines();
-  onMarked();
-  document.body.dataset.ready = "true";
-  const wanted = location.hash.match(/^#(\d+)\.(\d+)$/);
-  if (wanted && Number(wanted[1]) === run.at) {
-    const path = run.number.indexOf(Number(wanted[2]));
-    if (path >= 0) openPath(path);
-  }
+}
+
+/** Paper has no clicks, so it gets every folded defect and all rows. */
+function prepareForPaper() {
+  let theme, folds;
+  addEventListener("beforeprint", () => {
+    theme = document.documentElement.dataset.theme;
+    folds = [...document.querySelectorAll("details.card:not([open])")];
+    for (const fold of folds) fold.open = true;
+    setTheme("light");
+    if (view.run) drawRows(true);
+  });
+  addEventListener("afterprint", () => {
+    for (const fold of folds) fold.open = false;
+    setTheme(theme);
+    if (view.run) drawRows();
+  });
 }
 
 function setTheme(theme) {
@@ -130,7 +145,7 @@ function setTheme(theme) {
   if (found.comparison && tabs.length) byId("panel-comparison").replaceChildren(...comparisonPanel());
 }
 
-function start() {
+async function start() {
   setTheme(matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light");
   showSource();
   addTab("source", "Source", []);
@@ -144,28 +159,28 @@ function start() {
   if (found.comparison) addTab("comparison", "Comparison", comparisonPanel());
   if (found.probability) addTab("probability", "Likelihood", probabilityPanel());
   if (view.run) addTab("run", "Exploration", []);
-  const defect = firstDefect();
-  showTab(defect ? "verdicts" : tabs[1].id);
   byId("tabs").addEventListener("keydown", tabKey);
   document.addEventListener("keydown", pageKey);
   byId("theme").addEventListener("click", () => setTheme(document.documentElement.dataset.theme === "dark" ? "light" : "dark"));
   byId("keys-open").addEventListener("click", () => byId("keys").showModal());
   addEventListener("resize", () => { if (view.run) drawRows(); });
-  let theme;
-  addEventListener("beforeprint", () => { theme = document.documentElement.dataset.theme; setTheme("light"); if (view.run) drawRows(true); });
-  addEventListener("afterprint", () => { setTheme(theme); if (view.run) drawRows(); });
+  addEventListener("popstate", followAddress);
+  document.querySelector(".skip").addEventListener("click", (event) => { event.preventDefault(); byId(`tab-${view.tab}`).focus(); });
+  prepareForPaper();
   if (found.runs.length > 1) {
     byId("method-choice").hidden = false;
     byId("method").append(...found.runs.map((run) => make("option", { value: String(run.at) }, `${run.entry} (${[verdictOf(run), plural(run.total, "path")].filter(Boolean).join(", ")})`)));
-    byId("method").addEventListener("change", () => lookAt(found.runs[Number(byId("method").value)]));
+    byId("method").addEventListener("change", () => { lookAt(found.runs[Number(byId("method").value)]); noteAddress(); });
   }
-  const pointAtDefect = () => { if (defect && isHome(defect.where)) pointAt(defect.where.line); };
-  if (!view.run) { showFacts(); markLines(); pointAtDefect(); document.body.dataset.ready = "true"; return; }
-  const wanted = location.hash.match(/^#(\d+)\./);
+  const defect = firstDefect();
   const failing = found.runs.find((run) => run.entry === defect?.entry && verdictOf(run) === "violation");
-  const first = (wanted ? found.runs[Number(wanted[1])] : failing) ?? found.runs[0];
-  byId("method").value = String(first.at);
-  lookAt(first, pointAtDefect);
+  address.home = `#${failing?.at ?? 0}${defect && view.run ? "?tab=verdicts" : ""}`;
+  if (!addressForm.test(location.hash)) history.replaceState(null, "", location.href.replace(/#.*/, ""));
+  const isHomeAddress = !location.hash;
+  if (!view.run) { showFacts(); markLines(); }
+  await followAddress();
+  if (isHomeAddress && defect && isHome(defect.where)) pointAt(defect.where.line);
+  document.body.dataset.ready = "true";
 }
 
 start();
