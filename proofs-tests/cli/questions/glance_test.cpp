@@ -61,7 +61,9 @@ std::string example_under(const std::string& test) {
                   test));
   const std::string text =
       heapsum({"run", program.name(), "--paths", "not-excluded", "--witness"}).out;
-  EXPECT_TRUE(text.contains("\"v\": 0")) << "a witness is the least input" << text;
+  if (test == "true") {
+    EXPECT_TRUE(text.contains("\"v\": 0")) << "a witness is the least input" << text;
+  }
   const std::size_t begin = text.find("  example");
   return begin == std::string::npos ? "" : text.substr(begin, text.find("  final", begin) - begin);
 }

@@ -175,14 +175,6 @@ TEST(WhereInJava, WorksForAConstructorAVoidMethodAndAStaticOne) {
   EXPECT_EQ(answers(kTill, R"(\result > a)", {}, {"--entry", "larger"}).size(), 1U);
 }
 
-TEST(WhereInJava, KeepsThePathsAlthoughAnOldValueIsBoxed) {
-  const std::string names = kFolder + "Names.java";
-  const json plain = findings(names, {"--entry", "put", "-q"});
-  const json asked =
-      findings(names, {"--entry", "put", "-q", "--where", R"(\old(names.size()) > 0)"});
-  EXPECT_EQ(asked.at("stats").at("paths"), plain.at("stats").at("paths"));
-}
-
 TEST(WhereInJava, NamesThePlaceOfAnError) {
   const std::map<std::string, std::string> errors{
       {"own.cions > 0", "--where:1:5: error: cannot find symbol"},

@@ -197,7 +197,6 @@ Result<Target, std::string> read_with_question(Wanted wanted, const Targets& pla
   const auto question = question_of(target, wanted.question);
   if (!question) return Failure{question.error()};
   target.question = question.value();
-  keep_input_classes(plain.methods.front(), wanted.question, target);
   return target;
 }
 

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <ranges>
 
 #include <fmt/format.h>
 
@@ -66,24 +65,6 @@ Result<Contracted, std::string> with_question(const Wanted& wanted, const std::s
                   std::filesystem::path(wanted.program).filename().replace_extension(".java")};
   write_sources(made, folder + "/sources");
   return made;
-}
-
-void keep_input_classes(const Target& plain, const std::string& text, Target& asked) {
-  std::vector<syntax::Class>& classes = asked.program.classes;
-  for (const char* box :
-       {"Boolean", "Byte", "Short", "Character", "Integer", "Long", "Float", "Double"}) {
-    const std::string internal = fmt::format("java/lang/{}", box);
-    // An expression that names the class may ask for such an input.
-    if (text.contains(box) ||
-        std::ranges::contains(std::views::values(java_of(plain)->classes), internal))
-      continue;
-    const auto is_box = [&](syntax::ClassId of) {
-      const auto name = java_of(asked)->classes.find(classes[of.index()].name);
-      return name != java_of(asked)->classes.end() && name->second == internal;
-    };
-    for (std::size_t above = 0; above < classes.size(); ++above)
-      if (classes[above].concrete.size() > 1) std::erase_if(classes[above].concrete, is_box);
-  }
 }
 
 Result<syntax::Question, std::string> question_of(const Target& target, const std::string& text) {

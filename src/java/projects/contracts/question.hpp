@@ -16,10 +16,6 @@ jml::Asked asked_method(const Target& target, JavaSubject& subject);
 /// Returns the source with the methods of the question. Its files are written into the folder.
 Result<Contracted, std::string> with_question(const Wanted& wanted, const std::string& folder);
 
-/// An old value is kept in a box, and any class of the lowered code may be that of an input. This takes the boxes that the plain
-/// program lacks out of the inputs again, so that the paths stay the same.
-void keep_input_classes(const Target& plain, const std::string& text, Target& asked);
-
 /// Finds those methods in the program that was lowered from such a source.
 Result<syntax::Question, std::string> question_of(const Target& target, const std::string& text);
 
