@@ -17,6 +17,11 @@ using Shows = report::Induction::Shows;
 
 bool is_by_path(const Confirmed& failure) { return failure.by == Confirmed::By::path; }
 
+/// Searches and proofs speak only of the runs that end, so an endless loop says nothing against them.
+bool is_missed_by_search(const Confirmed& failure) {
+  return !is_by_path(failure) && !failure.defect.is_endless_loop();
+}
+
 /// The prover refuses each call of a stub's method in a program with abstract models, so it shows that none runs.
 bool discharges(Proved::By by, const Gap& gap) {
   return gap.is_of_search() || (by == Proved::By::models && gap.kind == Gap::Kind::stub);
@@ -154,13 +159,14 @@ class Assessor {
 
   /// A failure that a JVM found, and no path, shows that the search has missed inputs.
   void apply_runs() {
-    if (std::ranges::all_of(table_.confirmed(), is_by_path)) return;
+    if (std::ranges::none_of(table_.confirmed(), is_missed_by_search)) return;
     const bool is_safe = std::ranges::none_of(table_.confirmed(), is_by_path) &&
                          found_.coverage != Coverage::open &&
                          std::ranges::count(found_.standings, Standing::open) == 0;
     const bool is_bounded = found_.coverage == Coverage::within_accepted_bounds;
     const auto refutes = [&](const Confirmed& failure) {
-      if (is_by_path(failure) || (is_bounded && failure.by == Confirmed::By::calls)) return false;
+      if (!is_missed_by_search(failure) || (is_bounded && failure.by == Confirmed::By::calls))
+        return false;
       return is_safe || is_at_settled_property(failure.defect);
     };
     const bool is_conditional = std::ranges::any_of(

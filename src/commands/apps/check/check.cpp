@@ -18,6 +18,7 @@
 #include "java/origins.hpp"
 #include "java/reached.hpp"
 #include "keeping/verdicts.hpp"
+#include "labels/idle_loops.hpp"
 #include "made.hpp"
 #include "schedule.hpp"
 #include "states/built_inputs.hpp"
@@ -234,6 +235,7 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
   if (for_page != nullptr) *for_page = shown_on_page(supply, checked, end);
   std::set<report::TrustedFact> trusted;
   if (targets.java) {
+    add_idle_loops(supply, settings, end, java.get(), checked);
     label_classes(supply, settings, start, java.get(), checked);
     add_reached(supply, settings, checked);
     trusted = judge_functions(supply, settings, start, checked);

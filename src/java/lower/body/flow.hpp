@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include <heapsum/lower/block_labels.hpp>
+
 #include "blocks.hpp"
 #include "locals.hpp"
 
@@ -68,8 +70,5 @@ class Flow {
   std::set<std::size_t> waiting_{};
   const BasicBlock* block_ = nullptr;  // that is being executed
 };
-
-/// "b12": the block that starts there.
-std::string label(classfile::Pc pc);
 
 }  // namespace heapsum::lower

@@ -63,14 +63,17 @@ bool are_calls_an_opinion(const Settings& settings) {
   return settings.scans != nullptr && settings.has_second_opinion && settings.admits_all_calls;
 }
 
+bool counts_endless_loops(const Settings& settings) { return settings.ignored.empty(); }
+
 std::vector<Defect> failures_by_calls(const Supply& supply, std::size_t method,
                                       const Settings& settings) {
   std::vector<Defect> all;
   if (!are_calls_an_opinion(settings)) return all;
   const programs::Entry entry = entry_at(supply, method);
   for (const ReachedBug& bug : settings.scans->bugs())
-    if (bug.entry == entry && bug.defect.is_on_jvm && !bug.defect.is_endless_loop() &&
-        !settings.ignored.contains(bug.defect.kind))
+    if (bug.entry == entry && bug.defect.is_on_jvm &&
+        (bug.defect.is_endless_loop() ? counts_endless_loops(settings)
+                                      : !settings.ignored.contains(bug.defect.kind)))
       all.push_back(bug.defect);
   return all;
 }

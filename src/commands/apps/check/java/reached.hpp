@@ -18,6 +18,8 @@ void label_reached(const BriefScans& scans, report::Defect& defect);
 
 /// Seeded calls are a second opinion.
 bool are_calls_an_opinion(const Settings& settings);
+/// No word of --property stands for an endless loop, so that option leaves them out.
+bool counts_endless_loops(const Settings& settings);
 /// Returns the bugs that count as counterexamples of the method.
 std::vector<report::Defect> failures_by_calls(const Supply& supply, std::size_t method,
                                               const Settings& settings);

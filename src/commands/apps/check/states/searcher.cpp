@@ -111,7 +111,8 @@ closure::Replayed StateSearcher::replayed(closure::Aim aim, const drivers::Drive
   attempt.is_wanted = [&](const report::Defect& d) {
     if (!d.cause) return false;
     if (is_invariant) return !d.cause->thrown.empty();
-    if (site.thrown.empty()) return d.cause->thrown.empty();
+    if (site.thrown.empty())
+      return d.cause->thrown.empty() && label(*d.cause) != report::Label::rejected_argument;
     return closure::site_of(*d.cause) == site &&
            (failure.is_of_plain_loop || label(*d.cause) == report::Label::unreached_state);
   };
