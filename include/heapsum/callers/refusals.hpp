@@ -31,7 +31,11 @@ struct Throw {
   bool follows_no_test = false;  // the method has tested nothing before it calls the JDK itself
   bool is_guarded = false;       // a query of the class tells the states in which the call throws
   bool is_documented = false, is_ignored = false;
+  bool must_accept_empty = false;  // as the function of this name says of the method
 };
+
+/// The method is `toString`, `hashCode`, `equals` or `clear`, whose contracts cover an empty container.
+bool must_accept_empty(std::string_view name, std::string_view descriptor);
 
 enum class Refusal : std::uint8_t { own_throw, rejected_value, no_element, declared };
 

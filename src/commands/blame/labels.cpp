@@ -19,6 +19,7 @@
 
 #include "argument_flow.hpp"
 #include "constant_limits.hpp"
+#include "endless_loops.hpp"
 #include "expectations.hpp"
 #include "outline.hpp"
 #include "own_values.hpp"
@@ -144,7 +145,9 @@ class Labeller::Rules {
 
   /// Empty if the failure is not a rejection.
   [[nodiscard]] std::string_view rejection() const {
-    if (is("AssertionError") || is("VirtualMachineError") || cause_.thrown.empty()) return {};
+    if (cause_.thrown.empty())
+      return excuse_of_endless_run(code_.classes(), lines_, callee_ != nullptr);
+    if (is("AssertionError") || is("VirtualMachineError") || fails_on_empty_container()) return {};
     if (own_.empty())
       return cause_.is_by_throw && !cause_.stack.empty() ? "a refusal of an inherited method" : "";
     if (is_deliberate()) return "a deliberate throw";
@@ -223,6 +226,12 @@ class Labeller::Rules {
  private:
   using Flow = ArgumentFlow::Kind;
 
+  [[nodiscard]] bool fails_on_empty_container() const {
+    const bool lacks_element = is("NoSuchElementException") || is("EmptyStackException") ||
+                               (is("IndexOutOfBoundsException") && is_delegation());
+    return lacks_element && entry_ != nullptr &&
+           callers::must_accept_empty(entry_->name, entry_->descriptor);
+  }
   /// The program has chosen the exception.
   [[nodiscard]] bool is_deliberate() const {
     return cause_.is_by_throw && (is_of_program(cause_.stack.front()) || has_supplied_exception());

@@ -79,6 +79,17 @@ bool follows_no_test(const Move& call, const report::Cause& cause) {
   });
 }
 
+/// The exception has passed through a method that callers can call themselves, such as `peek`. A private test of the state is none.
+bool is_from_other_member(const Surface& surface, const report::Cause& cause) {
+  if (cause.stack.empty()) return false;
+  return std::any_of(cause.stack.begin(), cause.stack.end() - 1, [&](const auto& frame) {
+    return std::ranges::any_of(surface.members(), [&](const Member& m) {
+      return m.method != nullptr && m.owner->name == frame.owner &&
+             lower::may_be_lowered_as(m.method->name, frame.method);
+    });
+  });
+}
+
 }  // namespace
 
 bool holds_element(World& world, const Run& run, Location root) {
@@ -130,9 +141,19 @@ Throw throw_of(World& world, const Start& start, const Run& run, const Move& cal
           .only_passes_on = only_passes_on(call, cause),
           .follows_no_test = follows_no_test(call, cause),
           .is_documented = blame.is_documented,
-          .is_ignored = blame.is_ignored};
-  if (t.by == Throw::By::program) return t;
+          .is_ignored = blame.is_ignored,
+          .must_accept_empty = callers::must_accept_empty(call.member->callable.name.name,
+                                                          call.member->callable.name.descriptor)};
   const std::size_t first = call.member->callable.has_receiver() ? 1 : 0;
+  const auto is_empty = [&] {
+    return !holds_element(world, start.run,
+                          first == 1 ? start.held[call.operands[0].index] : kStatics);
+  };
+  if (t.by == Throw::By::program) {
+    t.is_structure_empty =
+        t.must_accept_empty && is_from_other_member(world.surface(), cause) && is_empty();
+    return t;
+  }
   for (std::size_t n = first; n < call.operands.size(); ++n) {
     const bool is_source = n - first >= blame.sources.size() || blame.sources[n - first];
     const auto number = run.integers.find(n);
@@ -145,9 +166,7 @@ Throw throw_of(World& world, const Start& start, const Run& run, const Move& cal
     else
       t.has_checked_number = true;
   }
-  t.is_structure_empty =
-      t.by == Throw::By::jdk &&
-      !holds_element(world, start.run, first == 1 ? start.held[call.operands[0].index] : kStatics);
+  t.is_structure_empty = t.by == Throw::By::jdk && is_empty();
   return t;
 }
 

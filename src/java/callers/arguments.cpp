@@ -9,6 +9,8 @@
 #include <heapsum/callers/protocol.hpp>
 #include <heapsum/callers/structures.hpp>
 
+#include "snapshots.hpp"
+
 namespace heapsum::callers {
 namespace {
 
@@ -119,6 +121,23 @@ class Owners {
   std::vector<std::size_t> owners_{};  // by call: the one that has built the instance
 };
 
+/// Callers cannot build an object of the type, or it is a node that the structure allocates.
+bool comes_from_instance(Api& api, const std::string& structure, const std::string& type) {
+  classfile::Hierarchy& classes = api.hierarchy();
+  if (!is_of_program(api, type) || api.find(type)->flags.is_enum() ||
+      are_related(api, type, structure) || is_iterator(classes, type) ||
+      classes.is_below(type, "java/lang/Iterable") || classes.is_below(type, "java/util/Map"))
+    return false;
+  const auto builds = [](const Producer& p) { return p.method != nullptr && !p.needs_receiver(); };
+  const auto hands_out = [&](const Producer& p) {
+    return p.needs_receiver() && are_related(api, std::string(p.owner->name), structure);
+  };
+  const std::vector<Producer>& all = api.open_producers(type, package_of(structure));
+  if (std::ranges::none_of(all, builds))
+    return function_of(api, type) == nullptr || std::ranges::any_of(all, hands_out);
+  return nodes_allocated_by(api, structure).contains(type);
+}
+
 /// An array or a node would be a part of the new object, and need not be one that its class could have.
 bool takes_parts(const classfile::Method& m, const std::string& type,
                  const std::set<std::string>& nodes) {
@@ -131,7 +150,7 @@ bool takes_parts(const classfile::Method& m, const std::string& type,
 std::set<std::string> new_objects_of(Api& api, const std::string& type,
                                      const std::string& structure) {
   std::set<std::string> all, constants;
-  if (is_handle(api, structure, type)) return all;
+  if (comes_from_instance(api, structure, type)) return all;
   const std::set<std::string> nodes = nodes_of(api, type);
   for (const Producer& p : api.open_producers(type, package_of(structure))) {
     // A walk would change a constant for all later ones.
@@ -155,19 +174,7 @@ bool are_related(Api& api, const std::string& a, const std::string& b) {
 }
 
 bool is_handle(Api& api, const std::string& structure, const std::string& type) {
-  classfile::Hierarchy& classes = api.hierarchy();
-  if (!is_of_program(api, type) || api.find(type)->flags.is_enum() ||
-      are_related(api, type, structure) || is_iterator(classes, type) ||
-      classes.is_below(type, "java/lang/Iterable") || classes.is_below(type, "java/util/Map"))
-    return false;
-  const auto builds = [](const Producer& p) { return p.method != nullptr && !p.needs_receiver(); };
-  const auto hands_out = [&](const Producer& p) {
-    return p.needs_receiver() && are_related(api, std::string(p.owner->name), structure);
-  };
-  const std::vector<Producer>& all = api.open_producers(type, package_of(structure));
-  if (std::ranges::none_of(all, builds))
-    return function_of(api, type) == nullptr || std::ranges::any_of(all, hands_out);
-  return nodes_allocated_by(api, structure).contains(type);
+  return comes_from_instance(api, structure, type) && !is_snapshot(api, type);
 }
 
 bool reads_owner(Api& api, const std::string& structure, const std::string& method,
@@ -219,7 +226,8 @@ std::set<std::string> moving_members(Api& api, const std::string& structure,
         std::string_view(method).substr(std::min(method.find('('), method.size())));
     const auto is_moved = [&](const classfile::FieldType& parameter) {
       const std::string handle(parameter.class_name);
-      return is_handle(api, structure, handle) && reads_owner(api, structure, method, handle);
+      return comes_from_instance(api, structure, handle) &&
+             (is_snapshot(api, handle) || reads_owner(api, structure, method, handle));
     };
     if (type && std::ranges::any_of(type->parameters, is_moved)) all.insert(member);
   }

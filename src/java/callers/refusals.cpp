@@ -3,19 +3,29 @@
 
 namespace heapsum::callers {
 
+bool must_accept_empty(std::string_view name, std::string_view descriptor) {
+  return (name == "toString" && descriptor == "()Ljava/lang/String;") ||
+         (name == "hashCode" && descriptor == "()I") ||
+         (name == "equals" && descriptor == "(Ljava/lang/Object;)Z") ||
+         (name == "clear" && descriptor.starts_with("()"));
+}
+
 std::optional<Refusal> refusal_of(const Throw& t) {
   const auto is = [&](std::string_view name) { return t.thrown.ends_with(name); };
   if (t.is_ignored) return Refusal::declared;
   if (is("/AssertionError") || t.is_of_careful_iteration) return {};
+  const bool is_of_index = is("IndexOutOfBoundsException") || is("/NegativeArraySizeException");
+  const bool lacks_element =
+      is_of_index || is("/NoSuchElementException") || is("/EmptyStackException");
+  const bool is_for_emptiness =
+      lacks_element || (t.is_structure_empty && !is("/UnsupportedOperationException"));
+  if (t.must_accept_empty && is_for_emptiness) return {};
   if (t.by == Throw::By::program) return Refusal::own_throw;
   if (is("/NullPointerException")) return {};
   if (t.by == Throw::By::jdk && !t.has_frame_of_program) return Refusal::own_throw;
   if (t.rejects_free_number || (t.rejects_other_argument && !t.has_checked_number))
     return Refusal::rejected_value;
-  const bool is_of_index = is("IndexOutOfBoundsException") || is("/NegativeArraySizeException");
   if (is_of_index && t.has_checked_number) return {};
-  const bool lacks_element =
-      is_of_index || is("/NoSuchElementException") || is("/EmptyStackException");
   if (t.by == Throw::By::jdk && t.only_passes_on &&
       (is("/UnsupportedOperationException") || (lacks_element && t.is_structure_empty)))
     return Refusal::no_element;

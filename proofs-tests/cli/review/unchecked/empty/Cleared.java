@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+import java.util.ArrayDeque;
+
+public class Cleared {
+  private final ArrayDeque<String> items = new ArrayDeque<>();
+
+  public void push(String item) { items.push(item); }
+
+  public void clear() { items.removeFirst(); items.clear(); }
+}
