@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include <heapsum/base/result.hpp>
@@ -10,11 +11,17 @@
 
 namespace heapsum::programs {
 
-/// A pom that cannot be read has this name among the parts of a project that are left out.
-inline constexpr const char* kPom = "pom.xml";
+/// A build that is not understood has one of these names among the parts of a project that are left out.
+inline constexpr const char *kPom = "pom.xml", *kGradleBuild = "the Gradle build";
+inline bool is_part_of_build(std::string_view left_out) {
+  return left_out == kPom || left_out == kGradleBuild;
+}
 
-/// Says why modules may be missing from the build at this root, once for each pom that cannot be read.
-std::vector<std::string> unread_poms(const std::string& root);
+struct BuildGap {
+  std::string part, why;
+};
+/// Says why code may be missing from the build at this root.
+std::vector<BuildGap> gaps_of_build(const std::string& root);
 
 /// Replaces the root of a build by the Java source folders of its modules, and a class path file by its entries. The
 /// dependencies of the build join the class path. The error is ready to print.

@@ -114,6 +114,17 @@ struct JavacRun {
   [[nodiscard]] bool is_refused() const { return end && end.value().code != 0; }
 };
 
+/// javac reads a neighbour only if the source uses its class, so an error there is one of the program.
+bool has_error_in_neighbour(const std::string& said, const std::vector<std::string>& sources) {
+  return std::ranges::any_of(split_at(said, "\n"), [&](const std::string& line) {
+    const std::size_t file = line.find(".java:"), error = line.find(": error: ");
+    return error != std::string::npos && file < error &&
+           std::ranges::none_of(sources, [&](const std::string& own) {
+             return fs::path(own).stem() == fs::path(line.substr(0, file)).filename();
+           });
+  });
+}
+
 /// Returns the first run that javac accepts, or else the first run.
 JavacRun first_accepted(const Wanted& wanted, const std::vector<std::string>& sources,
                         const std::string& text, const std::string& into) {
@@ -133,7 +144,9 @@ JavacRun first_accepted(const Wanted& wanted, const std::vector<std::string>& so
                     compile_with_library(wanted, what, text, java_options(wanted).class_path)};
   };
   JavacRun with_folder = compile(paths.front());
-  if (paths.size() == 1 || !with_folder.is_refused()) return with_folder;
+  if (paths.size() == 1 || !with_folder.is_refused() ||
+      has_error_in_neighbour(with_folder.end.value().output, sources))
+    return with_folder;
   // javac may have written some classes before it met the error.
   for (const std::string& file : files_below(into, ".class")) {
     std::error_code ignored;

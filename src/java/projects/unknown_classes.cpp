@@ -12,6 +12,8 @@
 #include <heapsum/projects/proof_gaps.hpp>
 #include <heapsum/projects/targets.hpp>
 
+#include "input_types.hpp"
+
 namespace heapsum::programs {
 
 namespace {
@@ -148,6 +150,11 @@ std::vector<std::string> doubts_about_classes(const syntax::Program& program,
 }
 
 }  // namespace
+
+std::vector<const syntax::Class*> input_types(const syntax::Program& program,
+                                              const lower::JavaNames& names) {
+  return {std::from_range, classes_of_input(program, names, Cells::followed)};
+}
 
 std::vector<std::string> unknown_classes(const Target& target) {
   if (!java_of(target)) return {};

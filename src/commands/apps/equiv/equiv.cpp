@@ -123,8 +123,7 @@ Result<Comparison, Error> compared(const Sources& sources, const Settings& setti
   if (!versions) return Failure{versions.error()};
   all.versions = versions.value();
   all.versions->sources = checkout.value().scratch;
-  for (const std::string& why : checkout.value().unread_poms)
-    all.versions->unread.push_back({programs::kPom, why});
+  for (const auto& [part, why] : checkout.value().gaps) all.versions->unread.push_back({part, why});
   for (const std::string& field : settings.ignored)
     if (!all.versions->has_field(field))
       return Failure{Error{

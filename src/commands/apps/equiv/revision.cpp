@@ -188,9 +188,9 @@ Result<Checkout, std::string> checked_out(const Sources& given, cluster::Job* jo
     share_version(*job, "old", old.value());
     share_version(*job, "new", now.value());
   }
-  std::vector<std::string> unread = programs::unread_poms(path);
-  for (const std::string& why : programs::unread_poms(copy.program))
-    unread.push_back(fmt::format("in {}, {}", given.revision, why));
+  std::vector<programs::BuildGap> unread = programs::gaps_of_build(path);
+  for (const auto& [part, why] : programs::gaps_of_build(copy.program))
+    unread.push_back({part, fmt::format("in {}, {}", given.revision, why)});
   return Checkout{scratch, with_versions(given, old.value(), now.value()), std::move(unread)};
 }
 

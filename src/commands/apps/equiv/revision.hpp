@@ -8,13 +8,14 @@
 #include <heapsum/apps/equiv/equiv.hpp>
 #include <heapsum/base/result.hpp>
 #include <heapsum/cage/scratch.hpp>
+#include <heapsum/projects/build_sources.hpp>
 
 namespace heapsum::equiv {
 
 struct Checkout {
   std::shared_ptr<const cage::Scratch> scratch{};  // has the old files
   Sources sources{};                       // the old version uses no source of the working tree
-  std::vector<std::string> unread_poms{};  // of both versions, as reasons
+  std::vector<programs::BuildGap> gaps{};  // of both versions
 };
 
 /// Resolves the revision of `given`. Rank 0 shares the files with the helpers of the job. The error is ready to print.

@@ -6,6 +6,8 @@
 #include <array>
 #include <optional>
 #include <sstream>
+#include <unordered_map>
+#include <utility>
 
 #include <strings.h>
 #include <zip.h>
@@ -85,11 +87,28 @@ std::size_t prefix_size(Bytes bytes) {
   return 0;
 }
 
+/// Returns the index of each name, which points into the archive. Of several entries with one name, Java takes the last.
+std::unordered_map<std::string_view, zip_uint64_t> index_of_names(zip_t* archive) {
+  std::unordered_map<std::string_view, zip_uint64_t> all;
+  for (zip_uint64_t i = 0; std::cmp_less(i, zip_get_num_entries(archive, 0)); ++i)
+    if (const char* raw = zip_get_name(archive, i, ZIP_FL_ENC_RAW)) all.insert_or_assign(raw, i);
+  return all;
+}
+
+std::optional<zip_uint64_t> last_manifest(zip_t* archive) {
+  for (zip_int64_t i = zip_get_num_entries(archive, 0); i-- > 0;)
+    if (const char* raw = zip_get_name(archive, static_cast<zip_uint64_t>(i), ZIP_FL_ENC_RAW);
+        raw != nullptr && strcasecmp(raw, "META-INF/MANIFEST.MF") == 0)
+      return i;
+  return {};
+}
+
 /// Returns the lines of the manifest's main section, with continuation lines joined.
 std::vector<std::string> main_attributes(zip_t* archive) {
   std::vector<std::string> lines;
   zip_stat_t status{};
-  if (zip_stat(archive, "META-INF/MANIFEST.MF", ZIP_FL_NOCASE, &status) != 0 ||
+  const auto manifest = last_manifest(archive);
+  if (!manifest || zip_stat_index(archive, *manifest, 0, &status) != 0 ||
       status.size > kLargestClass)
     return lines;
   const auto bytes = unpack(archive, status.index, static_cast<std::size_t>(status.size));
@@ -139,6 +158,7 @@ struct Archive::Content {
   MappedFile mapped;
   std::vector<std::string> folders;  // of classes; the last has their base versions
   Zip zip;
+  std::unordered_map<std::string_view, zip_uint64_t> index = index_of_names(zip.get());
 
   Failure<Complaint> complaint(const std::string& entry, std::string message) const {
     return Failure{Complaint{place(entry), std::nullopt, std::move(message)}};
@@ -175,10 +195,10 @@ Search Archive::find(std::string_view class_name) const {
 
 Search Archive::read(const std::string& entry, std::size_t most) const {
   const Content& c = *content_;
-  const zip_int64_t index = zip_name_locate(c.zip.get(), entry.c_str(), ZIP_FL_ENC_RAW);
-  if (index < 0) return std::optional<FoundClass>();
+  const auto found = c.index.find(entry);
+  if (found == c.index.end()) return std::optional<FoundClass>();
   zip_stat_t status{};
-  const auto at = static_cast<zip_uint64_t>(index);
+  const zip_uint64_t at = found->second;
   if (zip_stat_index(c.zip.get(), at, 0, &status) != 0 || (status.valid & ZIP_STAT_SIZE) == 0)
     return c.complaint(entry, "expected an entry that says its size");
   if (status.size > most)
@@ -202,7 +222,7 @@ std::vector<std::string> Archive::entries() const {
   for (zip_int64_t i = 0; i < count; ++i) {
     const char* raw =
         zip_get_name(content_->zip.get(), static_cast<zip_uint64_t>(i), ZIP_FL_ENC_RAW);
-    if (raw != nullptr) names.emplace_back(raw);
+    if (raw != nullptr && std::cmp_equal(content_->index.at(raw), i)) names.emplace_back(raw);
   }
   return names;
 }

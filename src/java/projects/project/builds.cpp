@@ -147,12 +147,12 @@ std::string add_build(const std::string& root, Layout& into) {
   return add_dependencies(modules, into);
 }
 
-std::vector<std::string> unread_poms(const std::string& root) {
-  std::vector<std::string> all;
+std::vector<BuildGap> gaps_of_build(const std::string& root) {
+  std::vector<BuildGap> all;
   if (!is_build_root(root)) return all;
   for (const Module& one : modules_of(root))
     for (const Gap& gap : one.gaps)
-      if (gap.of_class == kPom) all.push_back(gap.why);
+      if (is_part_of_build(gap.of_class)) all.push_back({gap.of_class, gap.why});
   return all;
 }
 
@@ -168,7 +168,7 @@ Result<Wanted, std::string> with_build_sources(const Wanted& wanted) {
   std::vector<std::string> folders;
   for (const Module& one : modules) {
     for (const Gap& gap : one.gaps)
-      if (gap.of_class != kPom) return refusal(one.folder, gap.why);
+      if (!is_part_of_build(gap.of_class)) return refusal(one.folder, gap.why);
     for (const ModuleSource& source : sources_of(one))
       if (!has_extension(source.file.string(), ".java"))
         return refusal(source.file, "only Java sources can be compiled");

@@ -4,15 +4,18 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <map>
 #include <set>
-#include <sstream>
 
-#include <heapsum/base/files.hpp>
+#include <fmt/format.h>
+
 #include <heapsum/base/repository.hpp>
 #include <heapsum/projects/build_sources.hpp>
 
+#include "gradle.hpp"
 #include "layout.hpp"
 #include "pom.hpp"
+#include "sources/sketch.hpp"
 
 namespace heapsum::programs {
 
@@ -38,12 +41,6 @@ bool is_present(const fs::path& path) {
   return fs::exists(path, missing);
 }
 
-bool has_gradle_file(const fs::path& folder) {
-  return std::ranges::any_of(
-      std::array{"build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts"},
-      [&](const char* name) { return is_present(folder / name); });
-}
-
 std::set<fs::path> folders_in(const fs::path& folder) {
   std::set<fs::path> all;
   std::error_code failed;
@@ -56,58 +53,26 @@ void add_if_present(const fs::path& path, std::vector<fs::path>& into) {
   if (is_present(path)) into.push_back(path.lexically_normal());
 }
 
-/// Returns the strings behind srcDir, srcDirs or setSrcDirs, where the source set is `main`.
-std::vector<std::string> gradle_source_folders(const fs::path& script) {
-  std::vector<std::string> all;
-  const auto text = read_file(script);
-  std::istringstream lines(text ? text.value() : "");
-  std::vector<std::string> blocks(
-      1);  // the heads of the open blocks, and then the statement so far
-  const auto is_within = [&](const char* word) {
-    return std::ranges::any_of(blocks, [&](const std::string& b) { return b.contains(word); });
-  };
-  for (std::string line; std::getline(lines, line);) {
-    for (std::size_t at = 0; at < std::min(line.size(), line.find("//")); ++at) {
-      const char c = line[at];
-      if ((c == '"' || c == '\'') && is_within("rcDir")) {
-        const std::size_t end = std::min(line.find(c, at + 1), line.size());
-        if (is_within("main") && !is_within("resources"))
-          all.push_back(line.substr(at + 1, end - at - 1));
-        at = end;
-      } else if (c == '{') {
-        blocks.emplace_back();
-      } else if (c == '}' && blocks.size() > 1) {
-        blocks.pop_back();
-        blocks.back().clear();
-      } else {
-        blocks.back() += c;
-      }
-    }
-    if (!line.ends_with(',') && !line.ends_with('[') && !line.ends_with('(')) blocks.back().clear();
-  }
+/// A module may have the files of both tools.
+Declared declared_in(const fs::path& folder, const fs::path& root) {
+  Declared all = declared_by_pom(folder);
+  if (is_present(folder / kPom) && !has_gradle_file(folder)) return all;
+  const Declared more = declared_by_gradle(folder, root);
+  all.modules.append_range(more.modules);
+  all.source_folders.append_range(more.source_folders);
+  all.gaps.append_range(more.gaps);
+  all.may_have_other_folders |= !is_present(folder / kPom);  // a plugin may set any
   return all;
 }
 
-/// Adds the folders that the build file names literally, except for tests and build output.
-void add_declared_sources(Module& to) {
-  Pom pom = pom_in(to.folder);
-  to.gaps = std::move(pom.gaps);
-  std::vector<std::string> names = std::move(pom.source_folders);
-  for (const char* script : {"build.gradle", "build.gradle.kts"})
-    std::ranges::move(gradle_source_folders(to.folder / script), std::back_inserter(names));
-  for (std::string& name : names) {
-    for (const std::string_view here : {"./", "$projectDir/", "${projectDir}/"})
-      if (name.starts_with(here)) name.erase(0, here.size());
-    const fs::path folder = to.folder / name;
-    const auto overlaps = [&](const fs::path& known) {
-      return is_inside(absolute_path(known).lexically_relative(absolute_path(folder))) ||
-             is_inside(absolute_path(folder).lexically_relative(absolute_path(known)));
-    };
-    if (!name.empty() && may_be_main_code(name) &&
-        std::ranges::none_of(to.source_folders, overlaps) &&
-        std::ranges::none_of(to.release_folders, overlaps))
-      add_if_present(folder, to.source_folders);
-  }
+void add_source_folder(const fs::path& folder, Module& to) {
+  const auto overlaps = [&](const fs::path& known) {
+    return is_inside(absolute_path(known).lexically_relative(absolute_path(folder))) ||
+           is_inside(absolute_path(folder).lexically_relative(absolute_path(known)));
+  };
+  if (std::ranges::none_of(to.source_folders, overlaps) &&
+      std::ranges::none_of(to.release_folders, overlaps))
+    add_if_present(folder, to.source_folders);
 }
 
 /// Finds src/main/java11 and src/java11/java.
@@ -132,13 +97,13 @@ std::vector<fs::path> resources_in(const fs::path& module_folder) {
   return {};
 }
 
-Module module_at(const fs::path& folder, const BuildTool& tool) {
-  Module found{folder, &tool};
+Module module_at(const fs::path& folder, const BuildTool& tool, const Declared& declared) {
+  Module found{.folder = folder, .tool = &tool, .gaps = declared.gaps};
   for (const char* set : {"main", "commonMain", "jvmMain"})
     for (const char* language : {"java", "kotlin", "scala", "groovy"})
       add_if_present(folder / "src" / set / language, found.source_folders);
   add_release_folders(found);
-  add_declared_sources(found);
+  for (const fs::path& named : declared.source_folders) add_source_folder(named, found);
   if (&tool == &kMaven) {
     add_if_present(folder / tool.classes, found.class_folders);
     return found;
@@ -169,38 +134,65 @@ bool may_have_modules(const fs::path& folder) {
   return folder.parent_path().filename() != "src" || !is_source_set;
 }
 
-/// A pom may name modules in any folder, such as ../core.
-std::vector<fs::path> declared_modules(const fs::path& folder) {
-  std::vector<fs::path> all;
-  for (const std::string& name : pom_in(folder).modules) {
-    const fs::path named = folder / name;
-    std::error_code missing;
-    add_if_present(fs::is_regular_file(named, missing) ? named.parent_path() : named, all);
+/// A build that heapsum knows only in part may compile any folder. So each root of packages with main code counts.
+void add_undeclared_sources(Module& to) {
+  const auto is_in_other_module = [&](fs::path file) {
+    while (!(file = file.parent_path()).empty())
+      if (is_module(to.folder / file)) return true;
+    return false;
+  };
+  for (const fs::path file : files_below(to.folder, ".java")) {
+    const fs::path relative = file.lexically_relative(to.folder);
+    const bool is_in_other_source_set =
+        *relative.begin() == "src" && std::ranges::contains(relative, fs::path("java"));
+    if (!may_be_main_code(relative) || is_in_other_source_set || is_in_other_module(relative))
+      continue;
+    fs::path root = relative.parent_path();
+    for (fs::path package = sketch_of(file, "").package;
+         !package.empty() && package.filename() == root.filename(); package = package.parent_path())
+      root = root.parent_path();
+    add_source_folder(to.folder / root, to);
   }
-  std::erase_if(all, [](const fs::path& named) { return !is_module(named); });
-  return all;
 }
 
 class ModuleFinder {
  public:
+  /// The root names its modules, which may lie in any folder, such as ../core. They may name further ones.
+  explicit ModuleFinder(fs::path root) : root_(std::move(root)) {
+    for (std::vector pending{root_}; !pending.empty();) {
+      const fs::path folder = pending.back();
+      pending.pop_back();
+      if (named_.insert(absolute_path(folder)).second)
+        pending.append_range(declared(folder).modules);
+    }
+  }
+
   void visit(const fs::path& folder, const BuildTool& outer) {
     if (!seen_.insert(absolute_path(folder)).second) return;
     if (auto gap = gap_at(folder))
       return all_.push_back({.folder = folder, .tool = &outer, .gaps = {*std::move(gap)}});
     const BuildTool& tool = is_build_root(folder) ? tool_of(folder) : outer;
+    const bool is_named = named_.contains(absolute_path(folder));
+    const Declared& own = declared(folder);
+    Module found = built_module_at(folder, tool, own);
+    const bool is_in_build = is_named || !found.class_folders.empty();
+    if (!is_in_build && own.may_be_template) return;
     const std::size_t before = all_.size();
     for (const fs::path& inner : folders_in(folder))
       if (may_have_modules(inner)) visit(inner, tool);
-    for (const fs::path& named : declared_modules(folder)) visit(named, tool);
-    if (!is_module(folder)) return;
-    Module found = module_at(folder, tool);
-    if (Module other = module_at(folder, &tool == &kMaven ? kGradle : kMaven);
-        found.class_folders.empty() && !other.class_folders.empty())
-      found = std::move(other);
+    for (const fs::path& named : own.modules)
+      if (auto gap = gap_of_named(named, tool))
+        found.gaps.push_back(*std::move(gap));
+      else
+        visit(named, tool);
+    if (!is_named && !is_module(folder)) return;
+    if (!is_in_build) found.gaps.clear();
     // A build file may move the packages up into src.
     if (all_.size() == before && found.source_folders.empty() &&
         std::ranges::all_of(folders_in(folder / "src"), may_have_modules))
       add_if_present(folder / "src", found.source_folders);
+    if (is_named && folder != root_ && own.may_have_other_folders && found.source_folders.empty())
+      add_undeclared_sources(found);
     all_.push_back(std::move(found));
   }
 
@@ -210,7 +202,32 @@ class ModuleFinder {
   }
 
  private:
-  std::set<fs::path> seen_{};
+  const Declared& declared(const fs::path& folder) {
+    const auto [known, is_new] = declared_.try_emplace(absolute_path(folder));
+    if (is_new) known->second = declared_in(folder, root_);
+    return known->second;
+  }
+
+  static Module built_module_at(const fs::path& folder, const BuildTool& tool,
+                                const Declared& declared) {
+    Module found = module_at(folder, tool, declared);
+    if (!found.class_folders.empty()) return found;
+    Module other = module_at(folder, &tool == &kMaven ? kGradle : kMaven, declared);
+    return other.class_folders.empty() ? found : other;
+  }
+
+  /// A project of Gradle may be any folder. A submodule that is not checked out has a gap of its own.
+  static std::optional<Gap> gap_of_named(const fs::path& folder, const BuildTool& tool) {
+    const bool is_maven = &tool == &kMaven;
+    if (is_present(folder) && (!is_maven || is_module(folder) || gap_at(folder))) return {};
+    return Gap{is_maven ? kPom : kGradleBuild,
+               fmt::format("the build names the module {}, which {}", folder.string(),
+                           is_present(folder) ? "has no pom.xml" : "is missing")};
+  }
+
+  const fs::path root_;
+  std::map<fs::path, Declared> declared_{};
+  std::set<fs::path> named_{}, seen_{};
   std::vector<Module> all_{};
 };
 
@@ -227,7 +244,7 @@ const BuildTool& tool_of(const fs::path& root) {
 }
 
 std::vector<Module> modules_of(const fs::path& root) {
-  ModuleFinder finder;
+  ModuleFinder finder(root.lexically_normal());
   finder.visit(root.lexically_normal(), tool_of(root));
   return std::move(finder).sorted();
 }
@@ -261,7 +278,9 @@ std::optional<Module> module_with_classes(const fs::path& folder) {
   const fs::path whole = absolute_path(folder);
   for (fs::path at = whole; at.has_relative_path(); at = at.parent_path()) {
     if (at.filename() != "target" && at.filename() != "build") continue;
-    Module found = module_at(at.parent_path(), at.filename() == "target" ? kMaven : kGradle);
+    const fs::path home = at.parent_path();
+    Module found =
+        module_at(home, at.filename() == "target" ? kMaven : kGradle, declared_in(home, home));
     if (std::ranges::count(found.class_folders, whole) > 0) return found;
   }
   return {};

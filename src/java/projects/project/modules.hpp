@@ -23,7 +23,7 @@ struct Module {
   std::vector<std::filesystem::path> resource_folders{};  // that are not among the class folders
   std::vector<std::filesystem::path>
       release_folders{};    // sources for other Java releases, such as src/main/java11
-  std::vector<Gap> gaps{};  // the folder or its pom cannot be read, and may have modules
+  std::vector<Gap> gaps{};  // the folder or its build files are not understood
 };
 
 const BuildTool& tool_of(const std::filesystem::path& root);

@@ -23,6 +23,7 @@
 #include "contracts/contracts.hpp"
 #include "entries.hpp"
 #include "layout.hpp"
+#include "left_out_subtypes.hpp"
 #include "sources/sketch.hpp"
 #include "subject.hpp"
 #include "subjects.hpp"
@@ -101,6 +102,12 @@ struct Project::Content {
                                     : unit.base == base ? unit.classes
                                                         : unit.base->beside());
   }
+  /// Returns the classes that are offered as inputs of a class's methods.
+  [[nodiscard]] std::vector<std::string> inputs_of(const std::string& name) const {
+    const Unit& unit = unit_of(name);
+    if (is_single || unit.classes.size() <= kMostBeside) return unit.classes;
+    return home_of(name) != nullptr ? home_of(name)->file.classes : std::vector<std::string>();
+  }
   [[nodiscard]] Entries selected(Entries all) const {
     std::erase_if(all.methods, [&](const Entry& e) { return !selection.has(e.owner, e.method); });
     std::erase_if(all.left_out, [&](const LeftOut& m) { return !is_selected(selection, m); });
@@ -119,6 +126,7 @@ struct Project::Content {
   std::vector<std::string> classes, files;
   std::vector<LeftOut> unreadable;
   std::shared_ptr<SubjectPool> pool;
+  std::optional<LeftOutSubtypes> left_out_subtypes;  // only of a large project
 };
 
 /// Warns of each --exclude that matches nothing, and returns the error for such an --include.
@@ -258,6 +266,7 @@ std::string Project::Content::open_many(const std::string& of_class) {
     if (gap.unbuilt_source.empty() || may_be_in(gap, selection, wanted))
       unreadable.push_back({classfile::java_name(gap.of_class), gap.why});
   const bool is_small = base->beside().size() <= kMostBeside;
+  if (!is_small) left_out_subtypes.emplace(base->classes(), base->beside());
   std::map<std::string, Unit*> by_package;
   std::vector<Home*> chosen;
   std::vector<std::string> named;
@@ -417,17 +426,21 @@ std::vector<std::string> Project::methods_beyond(
 
 Result<Target, std::string> Project::target(const Entry& entry, const lower::Demand& demand) const {
   const bool is_named = !content_->wanted.entry.empty();
-  return subject(entry.owner)
-      ->target(entry.method, is_named ? syntax::Unfit::wrong : syntax::Unfit::nothing, demand);
+  auto made =
+      subject(entry.owner)
+          ->target(entry.method, is_named ? syntax::Unfit::wrong : syntax::Unfit::nothing, demand);
+  if (!made || !content_->left_out_subtypes) return made;
+  Target target = std::move(made).value();
+  target.not_checked.append_range(
+      content_->left_out_subtypes->doubts(target, content_->inputs_of(entry.owner)));
+  return target;
 }
 
 std::shared_ptr<JavaSubject> Project::subject(const std::string& internal_name) const {
   const Unit& unit = content_->unit_of(internal_name);
   std::shared_ptr<JavaSubject> java = content_->pool->lend(unit, internal_name);
-  if (!is_single() && unit.classes.size() > kMostBeside) {
-    const Home* home = content_->home_of(internal_name);
-    java->limit_inputs(home != nullptr ? home->file.classes : std::vector<std::string>());
-  }
+  if (!is_single() && unit.classes.size() > kMostBeside)
+    java->limit_inputs(content_->inputs_of(internal_name));
   return java;
 }
 

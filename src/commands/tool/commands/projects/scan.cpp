@@ -88,9 +88,9 @@ int scan_exit_code(const report::ScanFindings& found, const options::Scan& optio
   if (options.labels.new_baseline.empty() && std::ranges::any_of(options.labels.failing, is_found))
     return kFound;
   // Whole modules may be missing, of which no warning could name a class.
-  const bool has_unread_pom = std::ranges::any_of(
-      found.unread, [](const auto& part) { return part.first == programs::kPom; });
-  if (found.has_jvm_failed || has_unread_pom) return kInconclusive;
+  const bool has_gap_in_build = std::ranges::any_of(
+      found.unread, [](const auto& part) { return programs::is_part_of_build(part.first); });
+  if (found.has_jvm_failed || has_gap_in_build) return kInconclusive;
   return found.laws > found.untested_laws.size() ||
                  std::ranges::any_of(found.methods, &report::ScannedMethod::is_called)
              ? kDone

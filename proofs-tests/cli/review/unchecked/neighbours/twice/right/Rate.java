@@ -1,0 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
+public class Rate {
+  public static int of(int total, int days) { return days == 0 ? 0 : total / days; }
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// In a large project, a method's inputs have only some of its classes. This finds the others that could change what the method does.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include <heapsum/classfile/class_path.hpp>
+#include <heapsum/programs/target.hpp>
+
+namespace heapsum::programs {
+
+/// Several threads may use it at once.
+class LeftOutSubtypes {
+ public:
+  /// `names` are all classes of the project. The class path must outlive it.
+  LeftOutSubtypes(classfile::ClassPath& classes, const std::vector<std::string>& names);
+
+  /// Returns a sentence for each class of the input that has a subtype outside `offered`, if that overrides a method of the target.
+  [[nodiscard]] std::vector<std::string> doubts(const Target& target,
+                                                const std::vector<std::string>& offered) const;
+
+ private:
+  std::multimap<std::string, const classfile::ClassFile*, std::less<>> by_supertype_{};
+};
+
+}  // namespace heapsum::programs
