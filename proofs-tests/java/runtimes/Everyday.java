@@ -1,4 +1,4 @@
-// caught safe; letter violation 21; same violation 25; doubled safe; largest violation 33; locked safe; leaked violation 50; elapsed safe; drawn safe; lucky inconclusive; counted safe; given inconclusive; said violation 77; chosen violation 81; asked violation 85
+// caught safe; letter violation 21; same violation 25; doubled safe; largest violation 33; locked safe; leaked violation 50; elapsed safe; drawn safe; lucky inconclusive; counted safe; given inconclusive; said violation 77; chosen violation 81; asked violation 85; blanks safe; filled safe
 import java.util.Arrays;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -83,5 +83,17 @@ class Everyday {
 
   static void asked() {
     assert heapsum.Any.anyLong() != 7 || heapsum.Any.anyString() == null;
+  }
+
+  static int blanks(String text) {
+    int found = 0;
+    for (int i = 0; text != null && i < text.length(); i++) if (text.charAt(i) == ' ') found++;
+    return found;
+  }
+
+  static int filled(int n) {
+    java.util.List<Integer> all = new java.util.ArrayList<>();
+    for (int i = 0; i < n; i++) all.add(i);
+    return all.size();
   }
 }

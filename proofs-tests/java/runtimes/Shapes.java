@@ -1,4 +1,4 @@
-// corners safe; ratio violation 20; dot violation 27
+// corners safe; ratio violation 20; dot violation 27; last safe; sequenced inconclusive
 /** Switches on patterns, on unknown input. */
 class Shapes {
   sealed interface Shape permits Circle, Box, Mark {}
@@ -27,5 +27,19 @@ class Shapes {
       case Mark.DOT -> { assert false; }
       case null, default -> {}
     }
+  }
+
+  static int last(int n) {
+    java.util.List<String> all = new java.util.ArrayList<>();
+    for (int i = 0; i < n; i++) all.addFirst("x");
+    return all.isEmpty() ? 0 : all.getLast().length();
+  }
+
+  /** It fails beyond the bounds, on a supertype that the abstract models lack. */
+  static void sequenced(int n) {
+    Object set = new java.util.LinkedHashSet<String>();
+    int turns = 0;
+    while (turns < n) turns++;
+    assert turns != 1_000_000_007 || !(set instanceof java.util.SequencedSet);
   }
 }

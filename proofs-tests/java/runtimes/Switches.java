@@ -25,15 +25,18 @@ public class Switches {
       case null -> "nothing";
       case String s -> switch (s) {
         case "yes" -> "consent";
+        case "\0", "\1\ud800" -> "noise";
         case String other when other.isEmpty() -> "silence";
         default -> "words";
       };
       case Character c -> switch (c) {
         case 'x' -> "a cross";
+        case '\0', '\uffff' -> "an end";
         case Character other -> "a letter";
       };
       case Integer i -> switch (i) {
         case -70000 -> "a debt";
+        case Integer.MIN_VALUE -> "the least";
         case Integer other -> "a number";
       };
       case int[] all -> all.length + " numbers";
@@ -46,6 +49,7 @@ public class Switches {
     for (Term t : List.of(two, new Number(-2), new Sum(two, two), new Sum(two, Mark.ONE), Mark.ZERO, Mark.MANY).reversed())
       System.out.println(value(t));
     for (Object o : Arrays.asList(null, "yes", "", "no", 'x', 'y', -70000, 3, new int[2], two)) System.out.println(kind(o));
+    for (Object o : List.of("\0", "\0\0", "\1\ud800", '\0', '\uffff', 0, Integer.MIN_VALUE)) System.out.println(kind(o));
     try {
       value(new Sum(null, two));
     } catch (NullPointerException e) {

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 // judges java/lang/Boolean: valueOf hashCode
 // judges java/lang/System: identityHashCode
 // judges java/lang/Record:
+// judges java/util/IdentityHashMap: forEach replaceAll
 public class Boxes {
   record Row(int id, long stamp, boolean isOpen, char grade, Integer rank) {}
 
@@ -41,6 +42,16 @@ public class Boxes {
     seen.put(new Integer(a), "new");
     Object[] streamed = IntStream.of(a, b).boxed().toArray();
     return seen.size() + (new AtomicReference<Object>(a).compareAndSet(b, null) ? 8 : 0) + 16 * relation(streamed[0], streamed[1]);
+  }
+
+  public static int identityTable(int a, int b) {
+    Map<Object, Integer> ranks = new IdentityHashMap<>();
+    ranks.put(new Object(), a);
+    ranks.put(new Object(), b);
+    ranks.replaceAll((key, rank) -> rank + 1);
+    int[] sum = {0};
+    ranks.forEach((key, rank) -> sum[0] += rank);
+    return sum[0];
   }
 
   public static boolean identityHashes(byte a) { return System.identityHashCode(a) == System.identityHashCode(a); }

@@ -2,6 +2,7 @@
 // What the runtime makes up for records: equals, hashCode and toString of all components.
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <utility>
 
 #include <heapsum/classfile/call_sites/assembler.hpp>
@@ -129,7 +130,8 @@ class RecordMaker {
       number(1);
       for (const FieldRef& c : components_) and_equal(c);
     } else {
-      for (const FieldRef& c : components_) differ.push_back(differs(c));
+      // The JDK starts at the last component, which decides whose `equals` runs.
+      for (const FieldRef& c : std::views::reverse(components_)) differ.push_back(differs(c));
       number(1);
     }
     code_.op(Opcode::ireturn);
@@ -168,8 +170,10 @@ class RecordMaker {
 
   /// "Point[x=1, y=2]"
   void text() {
-    std::string name(at_.in.name.substr(at_.in.name.find_last_of("/$") + 1));
-    name.erase(0, name.find_first_not_of("0123456789"));
+    const auto nested = std::ranges::find(at_.in.inner_classes, at_.in.name, &InnerClass::inner);
+    const std::string name(nested != at_.in.inner_classes.end()
+                               ? nested->name.value_or("")
+                               : at_.in.name.substr(at_.in.name.rfind('/') + 1));
     code_.op(Opcode::new_, pool_.class_of(kStringBuilder));
     code_.op(Opcode::dup);
     code_.call(Opcode::invokespecial, kStringBuilder, "<init>", "()V");

@@ -86,24 +86,27 @@ void concatenation(Body& b, const classfile::InvokeDynamic& site) {
   const std::string recipe(in.pool.get<classfile::StringConstant>(constants[0]).text);
   std::string literal;
   std::size_t argument = 0, constant = 1;
-  for (const char c : recipe + '\0') {
-    if (static_cast<unsigned char>(c) > 2) {
+  const auto append_literal = [&] {
+    if (literal.empty() || b.stack.is_finished()) return;
+    push_text(b, std::exchange(literal, {}));
+    append(type_named(kString), b.stack.pop());
+  };
+  for (const char c : recipe) {
+    if (c != 1 && c != 2) {
       literal += c;
       continue;
     }
-    if (!literal.empty()) {
-      push_text(b, std::exchange(literal, {}));
-      append(type_named(kString), b.stack.pop());
-    }
+    append_literal();
     if (c == 1) {
       append(parameters[argument], b.refs.with_keys_noted(values[argument], Elements::all));
       ++argument;
-    } else if (c == 2) {
+    } else {
       push_constant(b, in.pool[constants[constant++]]);
       if (b.stack.is_finished()) return;
       append(type_named(kObject), b.stack.pop());
     }
   }
+  append_literal();
   if (!b.stack.is_finished())
     call_virtual(b, builder_method("toNewString", "()Ljava/lang/String;"), b.stack.pop(), {});
 }

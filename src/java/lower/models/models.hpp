@@ -26,6 +26,7 @@
 // D has the receiver first, which may be null. A model "C native-m D" stands for m only in a JDK in which m is native.
 // A model "C open-m D" has all the results that a JVM may choose. It stands for m in a program that gets a verdict.
 // A model "C likely-m D" has one likely result. It stands for m in the drivers of a scan, which prove nothing.
+// A model "C abstract-m D" stands for m in the programs that have abstract models.
 // A line "C keeps-state" declares that the fields of a new object of C determine all that a caller can observe of it.
 // A line "C excludes-subclasses" declares that the models of C lack the JDK's calls on `this`. They are unsupported in a subclass.
 // The lines "C state f" and "C cache f" say whether a write of the field counts for a frame (contracts/model_state.hpp).

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/models/models.hpp>
+
 #include <fnmatch.h>
 
 #include "java/answer_list.hpp"
@@ -100,6 +102,10 @@ std::optional<std::string> Answers::special_model(const MethodPlace& place) {
       if (const auto text =
               model(place.owner->name, fmt::format("{}-{}", prefix, m.name), m.descriptor))
         return std::string(*text);
+  // Only a program with abstract models has their primitives.
+  if (const auto text = model(place.owner->name, fmt::format("abstract-{}", m.name), m.descriptor);
+      text && !hierarchy_.find(fmt::format("{}Primitives", models::kAbstractPackage)).missing)
+    return std::string(*text);
   return {};
 }
 
