@@ -15,7 +15,7 @@ const std::string kSequences = "proofs-tests/java/models/sequences";
 const std::string kAbstractTests = "proofs-tests/java/models/abstract";
 const std::string kAbstractModels = "src/java/models/abstract/heapsum/models";
 
-/// The subjects and the abstract models list the methods of this version.
+/// The subjects list the methods of this version, and the seeded faults are found with its methods.
 #define HS_NEEDS_JDK_17() \
   HS_NEEDS_JDK();         \
   if (!says(shell("javac -version"), "javac 17")) GTEST_SKIP() << "javac is not of Java 17"
@@ -23,8 +23,8 @@ const std::string kAbstractModels = "src/java/models/abstract/heapsum/models";
 /// Compiles the sources into the folder, and runs a JVM on it.
 ToolRun compiled_and_run(const std::string& sources, const ScratchFolder& folder,
                          const std::string& arguments) {
-  return shell(jdk_tool("javac") + " -g -Xlint:all -Werror -d " + folder.path() + " " + sources +
-               " && " + jdk_tool("java") + " -cp " + folder.path() + " " + arguments);
+  return shell(jdk_tool("javac") + " --release 17 -g -Xlint:all -Werror -d " + folder.path() + " " +
+               sources + " && " + jdk_tool("java") + " -cp " + folder.path() + " " + arguments);
 }
 
 /// The tests have the primitives that a JVM can run.
@@ -104,7 +104,7 @@ TEST(ModelState, EachVariableAndPropertyHasAValueOfItsOwn) {
 }
 
 TEST(AbstractModels, HaveTheMethodTablesAndAllOutcomesOfTheJdk) {
-  HS_NEEDS_JDK_17();
+  HS_NEEDS_JDK();
   const ScratchFolder folder;
   const ToolRun run = on_abstract_models(folder, "Judge 1100");
   EXPECT_EQ(run.exit_code, 0) << run.out << run.err;

@@ -2,6 +2,7 @@
 #include "abstract_models.hpp"
 
 #include <algorithm>
+#include <array>
 #include <string>
 
 #include <fmt/format.h>
@@ -13,7 +14,8 @@ namespace heapsum::lower {
 
 namespace {
 
-constexpr std::uint16_t kMajorOfJava17 = 61;
+/// The class file versions of Java 17, 21 and 25, with which the tests compare the models.
+constexpr std::array<std::uint16_t, 3> kModelledVersions{61, 65, 69};
 
 /// A stub stands for classes that may have any methods.
 bool has_only_identity(Hierarchy& hierarchy, const Klass& k) {
@@ -42,11 +44,32 @@ bool overrides_model(Hierarchy& hierarchy, const Klass& k) {
          !std::ranges::all_of(k.interfaces, classfile::is_of_the_runtime);
 }
 
+/// The models have the supertypes of Java 17. They lack the sequenced ones of Java 21, and the views that `reversed` returns.
+bool uses_sequenced_collections(const MethodPlace& place) {
+  const auto is_sequenced = [](std::string_view type) {
+    return type.contains("java/util/Sequenced");
+  };
+  const auto names_one = [&](const classfile::Instruction& i) {
+    const auto* operand = std::get_if<classfile::PoolOperand>(&i.operand);
+    if (operand == nullptr) return false;
+    const classfile::Constant& named = place.owner->file->pool[operand->constant];
+    if (const auto* m = std::get_if<classfile::MethodRef>(&named))
+      return is_sequenced(m->owner.name) || is_sequenced(m->descriptor) ||
+             (m->name == "reversed" && !m->descriptor.ends_with("/Comparator;"));
+    if (const auto* f = std::get_if<classfile::FieldRef>(&named))
+      return is_sequenced(f->descriptor);
+    const auto* c = std::get_if<classfile::ClassConstant>(&named);
+    return c != nullptr && is_sequenced(c->name);
+  };
+  return is_sequenced(place.method->descriptor) ||
+         (place.method->code && std::ranges::any_of(place.method->code->instructions, names_one));
+}
+
 std::string refusal_of_models(World& world, bool is_raw) {
   if (is_raw) return "the JDK's own code is checked";
   const classfile::ClassFile* object = world.hierarchy.object().file;
-  if (object == nullptr || object->major_version != kMajorOfJava17)
-    return "the abstract models describe only Java 17";
+  if (object == nullptr || !std::ranges::contains(kModelledVersions, object->major_version))
+    return "the abstract models describe only Java 17, 21 and 25";
   return {};
 }
 
@@ -56,10 +79,12 @@ void note_primitive(const Job& job, AbstractModels& models) {
   if (job.place.owner->name.starts_with(models::kAbstractPackage) &&
       job.place.method->flags.is_native())
     models.primitives.emplace(job.id, job.place.method->name);
+  if (!classfile::is_of_the_runtime(job.place.owner->name) && uses_sequenced_collections(job.place))
+    models.refusal = "the abstract models have no sequenced views";
 }
 
 AbstractModels completed(AbstractModels models, World& world, bool is_raw) {
-  models.refusal = refusal_of_models(world, is_raw);
+  if (models.refusal.empty()) models.refusal = refusal_of_models(world, is_raw);
   models.of_identity.emplace(syntax::kObject);
   for (const std::string& name : world.classes.order())
     if (has_only_identity(world.hierarchy, world.classes.klass(name)))

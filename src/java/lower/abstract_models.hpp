@@ -9,6 +9,7 @@
 namespace heapsum::lower {
 
 /// Adds the job's method if it is a primitive. Its body stays unsupported, so a primitive without a rule proves nothing.
+/// Notes a refusal if the method needs more than the models have.
 void note_primitive(const Job& job, AbstractModels& models);
 
 /// Adds the rest, once nothing more is reached, and gives each subclass that overrides a model the field `overrides-model!`.

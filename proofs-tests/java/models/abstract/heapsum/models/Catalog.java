@@ -63,10 +63,15 @@ final class Catalog {
     return Arrays.stream(types).map(Catalog::original).toArray(Class<?>[]::new);
   }
 
+  /** Lowering uses no model for code that names such a type, or that calls such a method. */
+  private static boolean isSequenced(Class<?> type) { return type.getName().startsWith("java.util.Sequenced"); }
+
+  static boolean isSequenced(Method method) { return method.getName().equals("reversed") || isSequenced(method.getReturnType()); }
+
   /** Returns the JDK's public types that a program sees above the class or model. */
   static Set<Class<?>> publicTypes(Class<?> type) {
     Set<Class<?>> all = new TreeSet<>(Comparator.comparing(Class::getName));
-    if (Modifier.isPublic(type.getModifiers())) all.add(original(type));
+    if (Modifier.isPublic(type.getModifiers()) && !isSequenced(type)) all.add(original(type));
     if (type.getSuperclass() != null) all.addAll(publicTypes(type.getSuperclass()));
     for (Class<?> above : type.getInterfaces()) all.addAll(publicTypes(above));
     return all;

@@ -13,6 +13,10 @@ import java.util.stream.Collectors;
 
 /** Compares the supertypes and the method tables of the models with the JDK's, by reflection. */
 final class MethodTables {
+  /** Java 21 or 25 overrides these, and the models inherit the defaults. The sequences show that both have the same outcomes. */
+  private static final Set<String> AS_BY_DEFAULT = Set.of("ArrayList.getFirst", "ArrayList.getLast", "ArrayList.addFirst",
+      "ArrayList.addLast", "ArrayList.removeFirst", "ArrayList.removeLast", "SubList.sort", "TreeMap.putFirst", "TreeMap.putLast");
+
   private final Class<?> model;
   private final Class<?> original;
   private final List<String> faults;
@@ -58,7 +62,8 @@ final class MethodTables {
       for (Method inherited : above.getDeclaredMethods()) {
         int flags = inherited.getModifiers();
         if (above == original || !Modifier.isPublic(flags) || Modifier.isStatic(flags)) continue;
-        if (Modifier.isAbstract(flags)) continue;
+        if (Modifier.isAbstract(flags) || Catalog.isSequenced(inherited)) continue;
+        if (AS_BY_DEFAULT.contains(original.getSimpleName() + "." + inherited.getName())) continue;
         Method real = Catalog.find(original, inherited.getName(), inherited.getParameterTypes()).orElseThrow();
         Optional<Method> modelled = Catalog.inModel(model, real).filter(m -> Catalog.isModel(m.getDeclaringClass()));
         boolean standsIn = above.isAssignableFrom(model) || model == StringModel.class;

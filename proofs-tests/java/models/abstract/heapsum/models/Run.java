@@ -169,7 +169,7 @@ abstract class Run {
         boolean isErased = method.getName().matches("compareTo|tryAdvance|forEachRemaining")
             && method.getParameterTypes()[0] == Object.class;
         if (!Modifier.isPublic(method.getModifiers()) || isOfObject || isIdentityHash || isStatic || isErased) continue;
-        if (model != null && Catalog.inModel(model, method).isEmpty()) continue;
+        if (Catalog.isSequenced(method) || model != null && Catalog.inModel(model, method).isEmpty()) continue;
         all.putIfAbsent(method.getName() + Arrays.toString(method.getParameterTypes()), method);
       }
     }

@@ -143,6 +143,9 @@ public final class StringBuilderModel
   @Override
   public int compareTo(StringBuilderModel other) { throw unmodelled(); }
 
+  /** Since Java 25, CharSequence has a default with other exceptions. */
+  public void getChars(int begin, int end, char[] into, int offset) { throw unmodelled(); }
+
   @Override
   public IntStream chars() { throw unmodelled(); }
 
