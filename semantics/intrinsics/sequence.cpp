@@ -72,8 +72,10 @@ class Extents {
   }
 
   [[nodiscard]] guard::Extent of_symbol(const guard::NumberNode& n) const {
-    const InputSymbol& symbol = call_.c.inputs.ints[n.symbol];
     const guard::IntRange all = guard::range_of(n.type);
+    // A client may add symbols of its own, which are not part of the input.
+    if (n.symbol >= call_.c.inputs.ints.size()) return {all};
+    const InputSymbol& symbol = call_.c.inputs.ints[n.symbol];
     if (!symbol.holder.is_object() || symbol.field != syntax::kLength) return {all};
     const Object& holder = call_.c.heap[symbol.holder];
     if (!syntax::is_array(call_.s.program, holder.of)) return {all};
