@@ -295,12 +295,22 @@ TEST(CompareFailure, OfARowThatIsKilledIsSaidAndTheRestGoesOn) {
             err.name() + " & await 'lazy, k 14: ' " + err.name() +
             "; read worker < /proc/$!/task/$!/children; "
             "kill -KILL $(cat /proc/$worker/task/$worker/children); wait $!");
-  EXPECT_EQ(run.exit_code, 6) << run.err;
+  EXPECT_EQ(run.exit_code, 5) << run.err;
   const json all = parsed(run);
   EXPECT_EQ(all["rows"][0]["status"], "failed");
   EXPECT_TRUE(has(all["rows"][0]["note"], "killed by signal 9")) << all["rows"][0];
   EXPECT_EQ(all["rows"][1]["status"], "finished");
   EXPECT_EQ(JsonSchema("comparison.schema.json").complaint(all), "");
+}
+
+TEST(CompareFailure, OfARowThatCrashesIsABugOfHeapsum) {
+  const ScratchFile err("", ".err");
+  const ToolRun run = shell("heapsum compare " + kContains +
+                            " --modes lazy --k 14 --timeout 0 --progress always 2> " + err.name() +
+                            " & await 'lazy, k 14: ' " + err.name() +
+                            "; read worker < /proc/$!/task/$!/children; "
+                            "kill -ABRT $(cat /proc/$worker/task/$worker/children); wait $!");
+  EXPECT_EQ(run.exit_code, 6) << run.err;
 }
 
 TEST(CompareFailure, OfARowWithoutMemoryIsSaid) {

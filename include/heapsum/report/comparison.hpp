@@ -55,6 +55,7 @@ struct ComparisonRow {
   std::optional<RepeatedTime>
       time{};            // with --repeat, if all runs finished; the figures are of the middle run
   std::string column{};  // the name that --column gave; empty for a policy of --modes
+  bool has_crashed = false;  // otherwise a row that failed has met a limit of the system
 
   [[nodiscard]] const std::string& name() const { return column.empty() ? mode : column; }
 };

@@ -24,7 +24,7 @@ constexpr const char* kCompareExamples = R"(Examples:
   heapsum compare list.javalite --modes summary --column 'listed: summary --sets listed'
 
 Exit codes: 0 compared (also if a bound or a limit on time, work or memory ended paths; the output says so), 1 wrong usage,
-2 the program cannot be read or has errors, 6 a row crashed or was killed, 128+n stopped by
+2 the program cannot be read or has errors, 5 the system ended a row, 6 a row crashed, 128+n stopped by
 signal n after printing what was measured (Ctrl-C: 130).)";
 
 const std::map<std::string, TableFormat> kCompareFormats{

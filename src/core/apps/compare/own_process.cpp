@@ -18,6 +18,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/base/crash_signals.hpp>
+
 namespace heapsum::compare {
 
 namespace {
@@ -63,6 +65,9 @@ class Parent {
     while (wait4(child_, &status, 0, &usage) < 0 && errno == EINTR) {
     }
     end_.trouble = trouble(status);
+    end_.has_crashed = WIFSIGNALED(status)
+                           ? is_crash_signal(WTERMSIG(status))
+                           : WEXITSTATUS(status) != kDone && WEXITSTATUS(status) != kOutOfMemory;
     end_.peak_memory_bytes = static_cast<std::uint64_t>(usage.ru_maxrss) * 1024;
     return std::move(end_);
   }

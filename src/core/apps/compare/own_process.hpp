@@ -17,6 +17,7 @@ struct ProcessEnd {
   std::string result;   // what the work gave
   std::string trouble;  // empty: it gave its result. Else why not: "out of memory", …
   std::uint64_t peak_memory_bytes = 0;
+  bool has_crashed = false;  // otherwise a limit is the cause of the trouble
 };
 
 /// Runs `work` in a child of this process and waits for it. Once the budget is cancelled, the child gets SIGTERM, so that

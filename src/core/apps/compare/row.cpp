@@ -68,6 +68,7 @@ ComparisonRow one_run(const programs::Target& target, const task::Settings& how,
   if (!end.trouble.empty()) {
     row.status = Status::failed;
     row.note = end.trouble;
+    row.has_crashed = end.has_crashed;
     return row;
   }
   row.figures = cluster::decoded<report::Figures>(end.result);

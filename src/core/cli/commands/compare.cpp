@@ -102,10 +102,12 @@ compare::OnProgress progress_of(options::When when, const std::string& row) {
 
 int exit_code(report::Comparisons all) {
   if (interrupting_signal() != 0) return kSignal + interrupting_signal();
+  int code = kDone;
   for (const Comparison& c : all)
-    if (std::ranges::count(c.rows, ComparisonRow::Status::failed, &ComparisonRow::status) > 0)
-      return kOurBug;
-  return kDone;
+    for (const ComparisonRow& row : c.rows)
+      if (row.status == ComparisonRow::Status::failed)
+        code = std::max<int>(code, row.has_crashed ? kOurBug : kInconclusive);
+  return code;
 }
 
 }  // namespace

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <heapsum/base/crash_signals.hpp>
 #include <heapsum/cli/supervisor/supervisor.hpp>
 
 #include <array>
@@ -126,8 +127,7 @@ void explain_status(int status, AbruptEnd& end) {
     return;
   }
   const int signal = WTERMSIG(status);
-  const bool is_crash = signal == SIGSEGV || signal == SIGBUS || signal == SIGABRT ||
-                        signal == SIGILL || signal == SIGFPE || signal == SIGTRAP;
+  const bool is_crash = is_crash_signal(signal);
   end.fault = is_crash ? Fault::bug : Fault::limit;
   end.reason = fmt::format("the search {} signal {} ({}){}",
                            is_crash ? "crashed with" : "was ended by", signal, strsignal(signal),
