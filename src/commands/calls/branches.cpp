@@ -47,7 +47,11 @@ std::vector<Write> writes_behind(callers::Api& api, const std::string& of_class)
   for (const classfile::MethodPlace& m : api.calls().reached(methods, how).found) {
     std::size_t number = 0;
     const analysis::Effects own = own_effects(api.calls(), {m});
-    if (!own.element_stores.empty() && !m.method->name.starts_with('<'))
+    const bool copies = std::ranges::any_of(own.foreign_calls, [](const auto& call) {
+      return call.second->name == "arraycopy" || (call.second->owner.name == "java/util/Arrays" &&
+                                                  call.second->name.starts_with("copyOf"));
+    });
+    if ((copies || !own.element_stores.empty()) && !m.method->name.starts_with('<'))
       all.push_back({goal_at(m) + "#wa"});
     for (const auto& [at, f] : own.writes)
       if (!f.field->flags.is_static() && !m.method->name.starts_with('<') &&

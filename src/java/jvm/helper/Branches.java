@@ -144,7 +144,7 @@ public final class Branches {
     return "(" + type + type + "Ljava/lang/String;)" + type;
   }
 
-  private static boolean isDropped(boolean changes, String write) {
+  static boolean isDropped(boolean changes, String write) {
     if (!changes || Thread.currentThread() != runner) return false;
     boolean isOfSetter = caller != null && write.startsWith(entered);
     if (isNoting) WRITTEN.add(write);
@@ -175,6 +175,16 @@ public final class Branches {
       if (negated != null && negated.length() == write.length() + 1 && negated.endsWith("r") && negated.startsWith(write)) return null;
     }
     return isDropped(value != old, write) ? old : value;
+  }
+
+  /** Stands in for System.arraycopy. */
+  public static void arraycopy(Object source, int from, Object target, int to, int length, String site) {
+    Copies.arraycopy(source, from, target, to, length, site);
+  }
+
+  /** Gets the result of Arrays.copyOf or copyOfRange. */
+  public static Object copied(Object copy, String site) {
+    return Copies.copied(copy, site);
   }
 
   static boolean isNoted() {

@@ -5,7 +5,7 @@ final class Branching extends MethodVisitor {
   private final String method;
   private final java.util.List<Label> handlers = new java.util.ArrayList<>();
   private final boolean watchesArrays;
-  private int sites, writes, stores, calls, streams, entered = -1;
+  private int sites, writes, stores, calls, copies, streams, entered = -1;
 
   private Branching(MethodVisitor next, String method, boolean watchesArrays) {
     super(Opcodes.ASM8, next);
@@ -45,10 +45,15 @@ final class Branching extends MethodVisitor {
   @Override
   public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
     if (Branches.maySet(owner, name, descriptor)) call("calls", "", method + "#wc" + calls++);
-    super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-    if (!StreamSizes.isCounted(owner, name, descriptor)) return;
-    super.visitLdcInsn(method + "#s" + streams++);
-    super.visitMethodInsn(Opcodes.INVOKESTATIC, "Branches", "streams", "(Ljava/lang/Object;Ljava/lang/String;)Ljava/lang/Object;", false);
+    if (Copies.isArraycopy(owner, name)) call("arraycopy", "Ljava/lang/Object;ILjava/lang/Object;II", method + "#wd" + copies++);
+    else super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+    if (Copies.returnsCopy(owner, name)) passResult("copied", method + "#wd" + copies++, descriptor);
+    if (StreamSizes.isCounted(owner, name, descriptor)) passResult("streams", method + "#s" + streams++, descriptor);
+  }
+
+  private void passResult(String to, String site, String descriptor) {
+    super.visitLdcInsn(site);
+    super.visitMethodInsn(Opcodes.INVOKESTATIC, "Branches", to, "(Ljava/lang/Object;Ljava/lang/String;)Ljava/lang/Object;", false);
     super.visitTypeInsn(Opcodes.CHECKCAST, Type.getReturnType(descriptor).getInternalName());
   }
 

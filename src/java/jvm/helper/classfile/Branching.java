@@ -22,7 +22,7 @@ final class Branching {
     java.util.List<Label> handlers = code.exceptionHandlers().stream()
         .filter(one -> Branches.isNamedHandler(one.catchType().map(type -> type.asInternalName()).orElse(null)))
         .map(ExceptionCatch::handler).distinct().toList();
-    int sites = 0, writes = 0, stores = 0, calls = 0, streams = 0;
+    int sites = 0, writes = 0, stores = 0, calls = 0, copies = 0, streams = 0;
     for (CodeElement part : code) {
       java.util.List<SwitchCase> cases =
           part instanceof TableSwitchInstruction t ? t.cases() : part instanceof LookupSwitchInstruction l ? l.cases() : null;
@@ -35,14 +35,21 @@ final class Branching {
       if (part instanceof InvokeInstruction c && Branches.maySet(c.owner().asInternalName(), c.name().stringValue(), c.type().stringValue()))
         call(to, "calls", "", method + "#wc" + calls++);
       if (part instanceof BranchInstruction b && b.opcode() != Opcode.GOTO && b.opcode() != Opcode.GOTO_W) jump(to, b, method + "#" + sites++);
+      else if (part instanceof InvokeInstruction c && Copies.isArraycopy(c.owner().asInternalName(), c.name().stringValue()))
+        call(to, "arraycopy", "Ljava/lang/Object;ILjava/lang/Object;II", method + "#wd" + copies++);
       else to.with(part);
+      if (part instanceof InvokeInstruction c && Copies.returnsCopy(c.owner().asInternalName(), c.name().stringValue()))
+        passResult(to, "copied", method + "#wd" + copies++, c);
       if (part instanceof InvokeInstruction c && StreamSizes.isCounted(c.owner().asInternalName(), c.name().stringValue(), c.type().stringValue()))
-        to.ldc(method + "#s" + streams++)
-            .invokestatic(ClassDesc.of("Branches"), "streams", MethodTypeDesc.ofDescriptor("(Ljava/lang/Object;Ljava/lang/String;)Ljava/lang/Object;"))
-            .checkcast(c.typeSymbol().returnType());
+        passResult(to, "streams", method + "#s" + streams++, c);
       if (part instanceof LabelTarget at && handlers.contains(at.label())) call(to, "takes", "", method + "#h" + handlers.indexOf(at.label()));
     }
     code.findAttribute(Attributes.stackMapTable()).ifPresent(frames -> to.with(StackMapTableAttribute.of(frames.entries())));
+  }
+
+  private static void passResult(CodeBuilder to, String name, String site, InvokeInstruction of) {
+    to.ldc(site).invokestatic(ClassDesc.of("Branches"), name, MethodTypeDesc.ofDescriptor("(Ljava/lang/Object;Ljava/lang/String;)Ljava/lang/Object;"))
+        .checkcast(of.typeSymbol().returnType());
   }
 
   private static void jump(CodeBuilder to, BranchInstruction old, String site) {

@@ -38,6 +38,11 @@ class DifferingWalks extends Walks {
   }
 
   @Override
+  boolean observesArguments() {
+    return true;
+  }
+
+  @Override
   int walksOfLong() {
     return wish.isCareful ? WALKS_OF_CAREFUL_LONG : super.walksOfLong();
   }

@@ -22,6 +22,11 @@ final class Loops {
     return left > 0 && growth < MOST_GROWTH && domain.below(left == MOST_LOOPS ? 2 : 6) == 0;
   }
 
+  /** Returns a size for each of two operands. */
+  int sizeOfOperand() {
+    return size(MOST_GROWTH / 4);
+  }
+
   private int size(int most) {
     List<Integer> sizes = new ArrayList<>();
     for (Object constant : constants)
@@ -36,18 +41,18 @@ final class Loops {
   Term of(Term first, Term second) {
     left--;
     boolean counts = domain.below(3) > 0;
-    if (second != null) return Term.inTurn(counts ? counting(first) : first, counts ? counting(second) : second, size(MOST_TURNS));
-    Term loop = (counts ? counting(first) : first).repeated(size(MOST_GROWTH));
-    return first.callable.isPersistent ? loop.as(Term.Kind.CHAIN, loop.value) : loop;
+    Term call = counts ? counting(first, domain, 0) : first;
+    if (second != null) return Term.inTurn(call, counts ? counting(second, domain, 0) : second, size(MOST_TURNS));
+    return call.asLoop(size(MOST_GROWTH));
   }
 
   /** Equal keys would not fill a set or a map, so one argument becomes the index of the loop. */
-  private Term counting(Term call) {
+  static Term counting(Term call, Domain domain, int first) {
     List<Term> keys = new ArrayList<>(call.operands);
     keys.removeIf(t -> t.kind != Term.Kind.LITERAL || t.value.kind != 'I' && t.value.kind != 'L');
     if (keys.isEmpty()) return call;
     Term key = keys.get(domain.below(2) == 0 ? 0 : domain.below(keys.size()));
-    return call.with(Term.replaced(call.operands, t -> t == key, new Term(Term.Kind.INDEX, "-", key.at(0), List.of())));
+    return call.with(Term.replaced(call.operands, t -> t == key, new Term(Term.Kind.INDEX, "-", new Value(key.value.kind, first, ""), List.of())));
   }
 
   /** Returns null if the elements of this kind cannot be counted. */

@@ -35,6 +35,8 @@ final class Members {
     int watched;
     /** It was seen to run an edited method, or to return another object of its receiver's type. */
     boolean runsEdit, isPersistent;
+    /** It was seen to change an array or a collection that it was given. */
+    boolean changesArgument;
 
     Callable(Typed owner, Member member, Class<?> key) {
       name = nameOf(owner.raw, member);

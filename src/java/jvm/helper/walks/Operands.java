@@ -27,6 +27,8 @@ final class Operands {
   private final Loops ranges;  // null: all arguments are short
   /** The calls that have returned a list which lambdas fill, or an argument that may be passed again. */
   private final List<Term> observed = new ArrayList<>();
+  /** The variables that the latest calls got as arguments, and may have changed. */
+  private final List<Term> filled = new ArrayList<>();
   /** The values of the latest list that the object has computed, and did not get as arguments. */
   private final List<Value> offered = new ArrayList<>();
   private final Set<String> passed = new HashSet<>();
@@ -44,13 +46,31 @@ final class Operands {
 
   /** Shows what the latest calls have done to those lists and arguments. A stored callback or a shared argument may change later too. */
   void observe() {
-    for (Term holder : List.copyOf(observed)) {
-      Class<?> type = holder.callable.result.raw;
-      Members.Callable shows = !type.isArray() ? ofJdk(holder.name.equals(Members.HOLDER) ? Object.class : type, "toString")
-          : ofJdk(Arrays.class, "toString", type.getComponentType().isPrimitive() ? type : Object[].class);
-      walk.make(term(shows, List.of(holder.result())));
-    }
+    for (Term holder : List.copyOf(observed)) show(holder);
+    for (Term holder : filled)
+      if (walk.holdsOnlyValues(holder)) show(holder);
+    filled.clear();
     if (liberty != Liberty.CALLBACKS && liberty != Liberty.ALIASES) observed.clear();
+  }
+
+  private void show(Term holder) {
+    Class<?> type = holder.callable.result.raw, element = type.getComponentType();
+    Members.Callable shows = element == null ? ofJdk(holder.name.equals(Members.HOLDER) ? Object.class : type, "toString")
+        : ofJdk(Arrays.class, element.isArray() ? "deepToString" : "toString", element.isPrimitive() ? type : Object[].class);
+    walk.make(term(shows, List.of(holder.result())));
+  }
+
+  /** Returns a variable for a container of values, so that its contents can be shown after the call. */
+  private Term inVariable(Term argument, Typed type) {
+    if (argument == null || !argument.isContainerOfValues()) return argument;
+    Term holder = term(new Members.Callable(type), List.of(argument));
+    if (!walk.make(holder)) return argument;
+    filled.add(holder);
+    return holder.result();
+  }
+
+  boolean takesOnlyValues(Members.Callable c) {
+    return c.parameters.stream().allMatch(type -> kindOf(type.raw) != 0);
   }
 
   /** Sees the result of a call that has returned. */
@@ -93,7 +113,8 @@ final class Operands {
     boolean takesItsLike = on != null && c.member.getName().equals("equals") && c.parameters.size() == 1 && c.parameters.get(0).raw == Object.class;
     for (Typed type : c.parameters) {
       boolean isNull = !type.raw.isPrimitive() && (liberty == Liberty.NULL || domain.hasNull && kindOf(type.raw) != 0) && domain.below(6) == 0;
-      operands.add(isNull ? Term.of(Term.Kind.NULL, type.raw, List.of()) : operand(takesItsLike ? c.owner : type, depth));
+      Term argument = isNull ? Term.of(Term.Kind.NULL, type.raw, List.of()) : operand(takesItsLike ? c.owner : type, depth);
+      operands.add(depth == 0 && c.changesArgument && walk.observesArguments() ? inVariable(argument, type) : argument);
     }
     Term term = term(c, operands);
     return operands.contains(null) ? null : term;

@@ -156,13 +156,22 @@ final class Run {
       case INDEX -> term.at(index).boxed();
       case NULL -> null;
       case RESULT -> Objects.requireNonNull(results.get(term.number()));
-      case CALL -> call(term.name, operandsOf(term));
+      case CALL -> watchedCall(term);
       case CHAIN, LOOP -> loop(term);
       case CONTAINER -> container(version.type(term.name), operandsOf(term));
       case RANGE -> range(term);
       case CONSTANT, IDENTITY, EQUALS, COLLECTS -> lambda(term, operandsOf(term));
       case CALLS_BACK -> lambda(term, operandsOf(term.with(term.operands.subList(1, term.operands.size()))));
     };
+  }
+
+  /** Notes whether the member changes a container that it is given. */
+  private Object watchedCall(Term term) throws ReflectiveOperationException {
+    Object[] given = operandsOf(term);
+    Object returned = call(term.name, given);
+    for (int n = 0; n < given.length && term.callable != null && !term.callable.changesArgument; n++)
+      if (term.operands.get(n).isContainerOfValues()) term.callable.changesArgument = !Objects.deepEquals(evaluate(term.operands.get(n)), given[n]);
+    return returned;
   }
 
   private Object range(Term term) throws ReflectiveOperationException {

@@ -16,7 +16,7 @@ final class Term {
     CHAIN,
     /** Its operands are calls, which it repeats in turn. It has the name and the callable of the last. */
     LOOP,
-    /** The number of the iteration. Its value says whether as an int or as a string. */
+    /** The number of the iteration. Its value says whether as an int or as a string, and has the number of the first one. */
     INDEX,
     /** Its name is the descriptor of an array, a collection or a map. */
     CONTAINER,
@@ -96,7 +96,17 @@ final class Term {
 
   /** Returns the literal that an index stands for in this iteration. */
   Value at(int index) {
-    return value.kind == 'L' ? Value.of(String.valueOf(index)) : Value.of('I', index);
+    return value.kind == 'L' ? Value.of(String.valueOf(value.bits + index)) : Value.of('I', value.bits + index);
+  }
+
+  /** It is an array, a collection or a map of literals, at any depth. */
+  boolean isContainerOfValues() {
+    return kind == Kind.CONTAINER && operands.stream().allMatch(t -> t.kind == Kind.LITERAL || t.isContainerOfValues());
+  }
+
+  /** Returns a loop of this call, in which a persistent structure goes on as the result. */
+  Term asLoop(int count) {
+    return callable.isPersistent ? repeated(count).as(Kind.CHAIN, value) : repeated(count);
   }
 
   int number() {

@@ -27,6 +27,11 @@ final class TestingWalks extends Walks {
   }
 
   @Override
+  boolean observesArguments() {
+    return true;
+  }
+
+  @Override
   void begin(Run run) {
     Branches.begin();
   }

@@ -40,13 +40,18 @@ final class Walk {
     operands = new Operands(this, members, domain, aim.liberty, aim.repeatsAnyCall() ? loops : null);
   }
 
+  /** Makes the first calls of a walk. The size is that of Combination. */
+  void combine(Typed subject, int size) {
+    new Combination(this, operands, members, domain, subject).make(size);
+  }
+
   /** Makes the given calls, and then drawn ones. */
   void draw(Typed subject, List<Term> given) {
     for (Term t : Term.partsOf(given))
       if (t.isCall()) operands.numbers = Math.max(operands.numbers, t.number() + 1);
     for (Term call : given) make(call);
     List<Members.Callable> statics = members.staticsOf(subject), producers = members.producers(subject);
-    int size = loops == null && given.isEmpty() ? aim.size() : 0, oneIn = focus.prefers(statics) ? 6 : 24;
+    int size = loops == null && calls.isEmpty() ? aim.size() : 0, oneIn = focus.prefers(statics) ? 6 : 24;
     for (int tries = 0; tries < 2 * CALLS && !isOver; tries++) {
       Held on = receiver();
       boolean isStatic = on == null || on.members.isEmpty() || domain.below(oneIn) == 0;
@@ -120,6 +125,22 @@ final class Walk {
 
   boolean isLong() {
     return run.isLong;
+  }
+
+  boolean observesArguments() {
+    return aim.observesArguments();
+  }
+
+  /** The string of any other object may differ from run to run. */
+  boolean holdsOnlyValues(Term holder) {
+    Object container = run.results.get(holder.number());
+    Class<?> leaf = container.getClass();
+    while (leaf.isArray()) leaf = leaf.getComponentType();
+    return leaf.isPrimitive() || Contents.of(container, CALLS).isFlat();
+  }
+
+  boolean hasResult() {
+    return run.result != null;
   }
 
   /** The latest call has returned a list or null. */

@@ -101,7 +101,7 @@ final class WalkSource {
       }
       case NULL -> "null";
       case RESULT -> variables.get(term.number());
-      case INDEX -> term.value.kind == 'L' ? "String.valueOf(i)" : "i";
+      case INDEX -> (term.value.kind == 'L' ? "String.valueOf(%s)" : term.value.bits == 0 ? "%s" : "(%s)").formatted(term.value.bits == 0 ? "i" : "i + " + term.value.bits);
       case CALL, CHAIN -> call(term, term.callable.hasReceiver() ? expression(term.operands.get(0), null) : name(term.callable.owner.raw));
       case LOOP -> "{ " + expression(term.operands.get(0), null) + "; " + expression(term.operands.get(1), null) + "; }";
       case RANGE -> range(term, type.raw);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** Seeded random walks over the members of one class (docs/decisions/0030-random-walks.md). A subclass says what they look for. */
 abstract class Walks implements Fuzzer.Job {
@@ -53,7 +54,7 @@ abstract class Walks implements Fuzzer.Job {
   boolean hasPersistentCall, hasInstance, hasRunEdit;
   private final List<String> kept = new ArrayList<>();
   private final Set<String> entered = new HashSet<>();
-  private final SplittableRandom random, randomOfLong, randomOfBound;
+  private final SplittableRandom random, randomOfLong, randomOfBound, randomOfPairs;
   private final List<Members> members = new ArrayList<>();
   private List<Typed> bound;
   private int walksOfBound;
@@ -66,6 +67,7 @@ abstract class Walks implements Fuzzer.Job {
     random = new SplittableRandom(3 * wish.turn + 1);
     randomOfLong = new SplittableRandom(3 * wish.turn + 2);
     randomOfBound = new SplittableRandom(3 * wish.turn + 3);
+    randomOfPairs = new SplittableRandom(-1 - wish.turn);
     version = new Version(wish.before, null, wish.restrictions.assumed).fresh();
     Probes.forgetEdges();
   }
@@ -101,6 +103,11 @@ abstract class Walks implements Fuzzer.Job {
 
   /** Long walks repeat any writing call and pass long arguments. Otherwise they only let a persistent structure grow. */
   boolean repeatsAnyCall() {
+    return false;
+  }
+
+  /** The outcomes of the calls matter, and so does what a call leaves in its arguments. */
+  boolean observesArguments() {
     return false;
   }
 
@@ -188,25 +195,35 @@ abstract class Walks implements Fuzzer.Job {
   /** Makes one walk, and a long one if that is due. Returns whether further walks follow in this request. */
   private boolean shortAndLong(Typed type, Members api, Domain values, SplittableRandom ofLong) {
     isLong = false;
-    boolean goesOn = walk(type, api, values, null, List.of());
-    isLong = goesOn && (number + 1) % walksOfLong() == 0 && (repeatsAnyCall() || hasPersistentCall);
-    if (!isLong) return goesOn;
-    Domain own = new Domain(ofLong, wish.constants, hasOrdinaryValues(), false);
-    return walk(type, api, own, new Loops(wish.constants, own), List.of());
+    boolean goesOn = walk(type, api, values, null, walk -> walk.draw(type, List.of()));
+    if (!goesOn || (number + 1) % walksOfLong() != 0) return goesOn;
+    isLong = true;
+    boolean hasLoops = repeatsAnyCall() || hasPersistentCall;
+    if (hasLoops) {
+      Domain own = new Domain(ofLong, wish.constants, hasOrdinaryValues(), false);
+      goesOn = walk(type, api, own, new Loops(wish.constants, own), walk -> walk.draw(type, List.of()));
+    }
+    if (!goesOn || Combination.combining(api, type).isEmpty()) return goesOn;
+    Domain ofPair = new Domain(randomOfPairs, wish.constants, hasOrdinaryValues(), false);
+    int size = hasLoops && ofPair.below(2) == 0 ? new Loops(wish.constants, ofPair).sizeOfOperand() : 0;
+    return walk(type, api, ofPair, null, walk -> {
+      walk.combine(type, size);
+      walk.draw(type, List.of());
+    });
   }
 
-  /** The walk begins with the given calls. Returns whether further walks follow in this request. */
-  private boolean walk(Typed type, Members api, Domain values, Loops loops, List<Term> given) {
+  /** Returns whether further walks follow in this request. */
+  private boolean walk(Typed type, Members api, Domain values, Loops loops, Consumer<Walk> calls) {
     Run run = version.begin();
     begin(run);
     Walk walk = new Walk(this, api, values, run, loops);
-    walk.draw(type, given);
+    calls.accept(walk);
     hasInstanceOfKeys |= !bound.contains(type) && !walk.held.isEmpty();
     hasInstance |= !walk.held.isEmpty();
     boolean goesOn = end(walk.calls, run);
     if (!isLong && number < WALKS_RUN_TWICE && !version.begin().all(walk.calls).endsLike(version.begin().all(walk.calls))) noteStaticState(walk.calls);
     Version.work += WORK_OF_WALK;
-    return goesOn && (walk.unrolled.isEmpty() || walk(type, api, values, null, walk.unrolled));
+    return goesOn && (walk.unrolled.isEmpty() || walk(type, api, values, null, next -> next.draw(type, walk.unrolled)));
   }
 
   /** A walk has ended in another way than before. Returns whether static state may be the cause, and not chance. */
