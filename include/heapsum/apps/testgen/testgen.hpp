@@ -73,6 +73,8 @@ struct MethodTests {
 /// The tests that build their inputs by calls. The tests of paths then only add what these do not reach.
 struct CallTests;
 
+bool are_calls_wanted(const programs::TargetList& list, const Settings& settings);
+
 /// Searches within a part of the time and the work. Returns null for Javalite, where the settings or assumptions speak of paths, and
 /// where the program may not or cannot run. With Running::no, the concrete machine takes the place of a JVM.
 std::shared_ptr<CallTests> tests_by_calls(const programs::TargetList& list,

@@ -3,6 +3,7 @@
 #include "testgen.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <cmath>
 #include <cstdio>
 #include <string>
@@ -53,9 +54,19 @@ struct LoweredClass {
   std::string error{};  // why the other methods cannot be lowered; empty: there are none
 };
 
+/// Counts from the start of the run; 0 is no limit. Tests by calls come first and need no lowering, so they do not wait long for
+/// it. The search of paths lowers the rest on demand.
+double seconds_to_lower(const programs::TargetList& list, const testgen::Settings& settings) {
+  constexpr double kPartBeforeCalls = 12;
+  const double all = list.java ? settings.how.budget.timeout_seconds : 0;
+  if (!testgen::are_calls_wanted(list, settings)) return all / 2;
+  return std::min(all / 2,
+                  std::chrono::duration<double>(list.took).count() + all / kPartBeforeCalls);
+}
+
 Result<LoweredClass, std::string> lowered_class(const programs::TargetList& list,
                                                 const options::Testgen& options) {
-  const double seconds = list.java ? options.how.how.budget.timeout_seconds / 2 : 0;
+  const double seconds = seconds_to_lower(list, options.how);
   const auto targets_of = [&](const programs::TargetList& methods) {
     return programs::all_targets(methods, options.what, seconds, lower::kFirstInstructions);
   };

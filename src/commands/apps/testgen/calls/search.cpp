@@ -28,20 +28,9 @@ constexpr std::size_t kDisturbingRuns = 3;
 // In percent of the time: the search ends here, then that for effects, the walks, the calls of other classes, and the runs with observers.
 constexpr int kEndOfSearch = 35, kEndOfEffects = 42, kEndOfWalks = 58, kEndOfDisturbing = 62,
               kEndOfRuns = 74;
+/// If those runs yield nothing in time, brief runs stand in up to here.
+constexpr int kEndOfBriefRuns = 85;
 constexpr task::Work kWorkOfWalks = 4'000'000;
-
-/// Calls know nothing of what the user assumes about symbolic inputs.
-bool are_calls_wanted(const programs::TargetList& list, const Settings& settings) {
-  if (!list.project || settings.cover != Cover::branches || settings.oracle != Oracle::outcome ||
-      settings.trust == jvm::Trust::off)
-    return false;
-
-  const programs::Wanted& wanted = list.project->wanted();
-  return wanted.assumed.empty() && java_options(wanted).unknown.empty() && wanted.regions.empty() &&
-         java_options(wanted).implementations.empty() && !java_options(wanted).is_library_raw &&
-         settings.how.limits.symbolic_null && settings.how.limits.symbolic_alias &&
-         !classfile::is_of_the_runtime(list.java->name()) && !list.java->is_symbolic_main();
-}
 
 /// Drops each test whose goals the others meet too, those that throw and the long ones first.
 void drop_redundant(std::vector<CallTest>& tests) {
@@ -281,14 +270,22 @@ class CallSearch {
     const cage::Patience patience{task::Clock::now() + kAfterInterrupt};
     runs_ = pool_.stable_runs(pool_.sequences(), patience);
     if (!has_few_runs() || !patience.extended(-std::chrono::seconds(1)).is_expired()) return;
-    add_brief_runs({task::Clock::now() + 2 * kAfterInterrupt});
+    fill_with_brief_runs({task::Clock::now() + 2 * kAfterInterrupt});
+  }
+
+  void fill_with_brief_runs(const cage::Patience& patience) {
+    add_brief_runs(patience);
     for (std::size_t n = 0; n < runs_.size(); ++n)
       if (!runs_[n]) runs_[n] = brief_runs_[n];
   }
 
   void write_tests() {
     runs_ = pool_.stable_runs(pool_.sequences(), until(kEndOfRuns));
-    if (until(kEndOfRuns).is_cancelled()) run_after_interrupt();
+    if (until(kEndOfRuns).is_cancelled())
+      run_after_interrupt();
+    else if (until(kEndOfRuns).is_late() &&
+             std::ranges::none_of(runs_, [](const auto& run) { return run.has_value(); }))
+      fill_with_brief_runs(until(kEndOfBriefRuns));
     found_.tests = tests_of(runs_);
     const Faults faults(*list_.project);
     const cage::Scratch folder = cage::temporary_folder();
@@ -318,6 +315,19 @@ class CallSearch {
 };
 
 }  // namespace
+
+/// Calls know nothing of what the user assumes about symbolic inputs.
+bool are_calls_wanted(const programs::TargetList& list, const Settings& settings) {
+  if (!list.project || settings.cover != Cover::branches || settings.oracle != Oracle::outcome ||
+      settings.trust == jvm::Trust::off)
+    return false;
+
+  const programs::Wanted& wanted = list.project->wanted();
+  return wanted.assumed.empty() && java_options(wanted).unknown.empty() && wanted.regions.empty() &&
+         java_options(wanted).implementations.empty() && !java_options(wanted).is_library_raw &&
+         settings.how.limits.symbolic_null && settings.how.limits.symbolic_alias &&
+         !classfile::is_of_the_runtime(list.java->name()) && !list.java->is_symbolic_main();
+}
 
 calls::Goals CallTests::goals() const {
   calls::Goals all;
