@@ -30,8 +30,8 @@ const std::map<std::string, equiv::Compared> kCompared{{"all", equiv::Compared::
 const std::map<std::string, bool> kFailingDifferences{{"all", false}, {"bug", true}};
 const std::map<std::string, bool> kInputsOfEquiv{{"any", false}, {"built", true}};
 const std::map<std::string, bool> kRaising{{"auto", true}, {"fixed", false}};
-const std::map<std::string, testgen::JUnit> kJUnitOfEquiv{{"4", testgen::JUnit::four},
-                                                          {"5", testgen::JUnit::five}};
+const std::map<std::string, testgen::JUnit> kJUnitOfEquiv{
+    {"4", testgen::JUnit::four}, {"5", testgen::JUnit::five}, {"6", testgen::JUnit::five}};
 
 void accept_bounds(const std::vector<std::string>& words, equiv::Settings& into) {
   const std::map<std::string, bool*> bounds{{"k", &into.accepted.heaps},

@@ -27,8 +27,8 @@ read, 6 a bug in heapsum, 128+n stopped by signal n.)";
 
 const std::map<std::string, ScanFormat> kScanFormats{
     {"text", ScanFormat::text}, {"json", ScanFormat::json}, {"sarif", ScanFormat::sarif}};
-const std::map<std::string, scan::JUnit> kScanJUnits{{"4", scan::JUnit::four},
-                                                     {"5", scan::JUnit::five}};
+const std::map<std::string, scan::JUnit> kScanJUnits{
+    {"4", scan::JUnit::four}, {"5", scan::JUnit::five}, {"6", scan::JUnit::five}};
 const std::map<std::string, scan::Passes> kScanPasses{{"both", scan::Passes::both},
                                                       {"concrete", scan::Passes::concrete},
                                                       {"symbolic", scan::Passes::symbolic}};

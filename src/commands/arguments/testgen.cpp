@@ -20,14 +20,14 @@ constexpr const char* kTestgenExamples = R"(Examples:
 
 Java tests are compiled and run if JUnit is installed. A test that does not end as expected is left out, with the reason.
 
-Exit codes: 0 the tests are written and ended as expected, 5 they were not run, 1 wrong usage, 2 the program cannot be
-read or has errors, 6 a bug in heapsum, 128+n stopped by signal n.)";
+Exit codes: 0 the tests are written and ended as expected, 5 they were not run, or a limit left none,
+1 wrong usage, 2 the program cannot be read or has errors, 6 a bug in heapsum, 128+n stopped by signal n.)";
 
 const std::map<std::string, testgen::Cover> kCovers{{"paths", testgen::Cover::paths},
                                                     {"branches", testgen::Cover::branches},
                                                     {"defects", testgen::Cover::defects}};
-const std::map<std::string, testgen::JUnit> kJUnits{{"4", testgen::JUnit::four},
-                                                    {"5", testgen::JUnit::five}};
+const std::map<std::string, testgen::JUnit> kJUnits{
+    {"4", testgen::JUnit::four}, {"5", testgen::JUnit::five}, {"6", testgen::JUnit::five}};
 const std::map<std::string, testgen::Expected> kExpected{{"expect", testgen::Expected::exception},
                                                          {"fail", testgen::Expected::success}};
 const std::map<std::string, testgen::Oracle> kOracles{{"outcome", testgen::Oracle::outcome},
@@ -55,7 +55,7 @@ void add_testgen(CLI::App& testgen, Testgen& into) {
              "each defect "
              "(default branches)");
   only_for_java(add_choice(testgen, "--junit", into.how.junit, kJUnits,
-                           "Write Java tests for JUnit 4 or 5 (default 4)"),
+                           "Write Java tests for JUnit 4, 5 or 6 (default 4)"),
                 into.what);
   only_for_java(add_choice(testgen, "--defects", into.how.defects, kExpected,
                            "Choose whether the Java test of a defect expects the exception "

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
-#include <filesystem>
 #include <optional>
 #include <sstream>
 
@@ -19,45 +18,37 @@
 #include <heapsum/jvm/javac.hpp>
 #include <heapsum/jvm/orders.hpp>
 
+#include "junit_jars.hpp"
+
 namespace heapsum::testgen {
 
 namespace {
 
-namespace fs = std::filesystem;
 using testgen::JUnit;
 
 constexpr std::chrono::minutes kCompile{5}, kRun{10};
 constexpr std::chrono::milliseconds kMostLate{1500};  // of --timeout
-const std::string kJars = "/usr/share/java";
 
-std::vector<std::string> jars(JUnit version) {
-  if (version == JUnit::four) return {"junit4", "hamcrest-all"};
-  return {"junit-jupiter-api",
-          "junit-jupiter-engine",
-          "junit-platform-console",
-          "junit-platform-commons",
-          "junit-platform-engine",
-          "junit-platform-launcher",
-          "junit-platform-reporting",
-          "opentest4j",
-          "opentest4j-reporting-events",
-          "apiguardian-api",
-          "picocli",
-          "univocity-parsers"};
-}
+/// Runs the named classes on the JUnit Platform. Few builds have its console, whose options also differ between versions.
+constexpr std::string_view kLauncher = "HeapsumLauncher", kLauncherSource = R"(
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.*;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-Result<std::string, std::string> class_path(JUnit version) {
-  std::string path;
-  for (const std::string& jar : jars(version)) {
-    const std::string file = fmt::format("{}/{}.jar", kJars, jar);
-    std::error_code missing;
-    if (!fs::exists(file, missing))
-      return Failure{fmt::format("there is no {} (Debian's package {} has it)", file,
-                                 version == JUnit::four ? "junit4" : "junit5")};
-    path += ":" + file;
+public final class HeapsumLauncher {
+  public static void main(String[] names) {
+    LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request();
+    for (String name : names) request.selectors(DiscoverySelectors.selectClass(name));
+    SummaryGeneratingListener results = new SummaryGeneratingListener();
+    java.io.PrintWriter out = new java.io.PrintWriter(System.out);
+    LauncherFactory.create().execute(request.build(), results);
+    results.getSummary().printFailuresTo(out);
+    results.getSummary().printTo(out);
+    out.flush();
+    System.exit(0);
   }
-  return path;
 }
+)";
 
 /// "p/FooTest.java" is class p.FooTest.
 std::string class_of(const SourceFile& file) {
@@ -149,12 +140,12 @@ namespace {
 class JUnitRunner {
  public:
   JUnitRunner(const programs::JavaPlace& java, const std::vector<SourceFile>& files,
-              const Settings& settings, std::string jars, std::string folder)
+              const Settings& settings, std::string class_path, std::string folder)
       : java_(java),
         files_(files),
         settings_(settings),
         folder_(std::move(folder)),
-        path_(fmt::format("{}{}", fmt::join(jvm::parts_of(java.class_path), ":"), jars)) {}
+        path_(std::move(class_path)) {}
 
   Result<JUnitRun, JUnitTrouble> run(Orders orders) {
     say("the tests are compiled");
@@ -163,6 +154,9 @@ class JUnitRunner {
     if (orders == Orders::several)
       write_file(javac.sources.emplace_back(fmt::format("{}/{}.java", folder_, jvm::kOrderClass)),
                  jvm::order_source());
+    if (settings_.junit != JUnit::four)
+      write_file(javac.sources.emplace_back(fmt::format("{}/{}.java", folder_, kLauncher)),
+                 kLauncherSource);
     const cage::RunEnd compiled = jvm::compile(javac, patience(kCompile));
     // javac has the same exit code when its own JVM cannot start.
     if (compiled.ending == cage::Ending::ended && compiled.code != 0 &&
@@ -232,18 +226,10 @@ class JUnitRunner {
                                          folder_ + ":" + path_});
     if (order)
       java.words.insert(java.words.end(), {std::string(jvm::kOrderClass), std::to_string(*order)});
-    const bool is_four = settings_.junit == JUnit::four;
-    if (is_four)
-      java.words.emplace_back("org.junit.runner.JUnitCore");
-    else
-      java.words.insert(java.words.end(),
-                        {"org.junit.platform.console.ConsoleLauncher", "--disable-banner",
-                         "--disable-ansi-colors", "--details=summary"});
-    for (const SourceFile& f : files_) {
-      if (f.tests.empty()) continue;
-      if (!is_four) java.words.emplace_back("--select-class");
-      java.words.push_back(class_of(f));
-    }
+    java.words.emplace_back(settings_.junit == JUnit::four ? "org.junit.runner.JUnitCore"
+                                                           : kLauncher);
+    for (const SourceFile& f : files_)
+      if (!f.tests.empty()) java.words.push_back(class_of(f));
     return java;
   }
 
@@ -272,7 +258,7 @@ class JUnitRunner {
 Result<JUnitRun, JUnitTrouble> run_junit(const programs::JavaPlace& java,
                                          const std::vector<SourceFile>& files,
                                          const Settings& settings, Orders orders) {
-  const auto jars_path = class_path(settings.junit);
+  const auto jars_path = class_path_with_junit(java.class_path, settings.junit);
   if (!jars_path) return Failure{JUnitTrouble{jars_path.error()}};
   if (const std::string lacks = cage::why_no_cage();
       settings.trust == jvm::Trust::caged && !lacks.empty())
