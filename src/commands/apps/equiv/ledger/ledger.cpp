@@ -40,19 +40,23 @@ void settle(const Versions& versions, std::vector<Row>& rows) {
             fmt::format("no path {} runs through the changed code of {}{}", limit, block.method,
                         block.line == 0 ? "" : fmt::format(" at line {}", block.line)));
   }
-  // Calls can show a difference in a method whose code a limit or an interrupt has kept from being lowered.
-  std::set<std::string> differing;
-  for (const Row& row : rows)
+  // A limit or an interrupt may have kept the code of a caller from being lowered. Calls can still show a difference in it.
+  std::set<std::string> differing, undecided;
+  for (const Row& row : rows) {
     if (row.method.verdict() == EquivVerdict::different) differing.insert(row.method.entry);
-  const auto has_differing_caller = [&](const std::string& method) {
-    return !differing.empty() &&
-           std::ranges::any_of(versions.callers_of(method),
-                               [&](const std::string& name) { return differing.contains(name); });
-  };
-  for (const auto& [method, where] : versions.changed)
-    if (!reached.contains(method) && !has_differing_caller(method))
-      rows.emplace_back(Row{{.entry = method, .where = where}})
-          .method.add_reason("it changed, and no compared method calls it");
+    if (row.method.verdict() == EquivVerdict::inconclusive) undecided.insert(row.method.entry);
+  }
+  for (const auto& [method, where] : versions.changed) {
+    if (reached.contains(method)) continue;
+    const std::set<std::string> callers = versions.callers_of(method);
+    if (std::ranges::find_first_of(callers, differing) != callers.end()) continue;
+    const auto open = std::ranges::find_first_of(callers, undecided);
+    rows.emplace_back(Row{{.entry = method, .where = where}})
+        .method.add_reason(
+            open == callers.end()
+                ? "it changed, and no compared method calls it"
+                : fmt::format("it changed, and the comparison of {} did not reach it", *open));
+  }
 }
 
 }  // namespace heapsum::equiv
