@@ -66,7 +66,9 @@ INSTANTIATE_TEST_SUITE_P(
         "composites_arguments", "composites_bases", "composites_nested", "composites_siblings",
         "receivers_arguments", "receivers_children", "receivers_helpers", "receivers_structures",
         "given_access", "given_arguments", "given_ordinary", "given_owners", "given_statics",
-        "frames_contents", "frames_factories", "frames_globals", "frames_names"),
+        "frames_contents", "frames_factories", "frames_globals", "frames_names", "unchecked_empty",
+        "unchecked_layouts", "unchecked_limits", "unchecked_loops", "unchecked_neighbours",
+        "unchecked_sites", "unchecked_snapshots", "unchecked_walks"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace
