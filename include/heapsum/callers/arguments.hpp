@@ -19,7 +19,7 @@ namespace heapsum::callers {
 /// One class is the other, or a subtype of it, and both are the program's.
 bool are_related(Api& api, const std::string& a, const std::string& b);
 /// Objects of the type belong to one instance of the structure: callers cannot build one, or it is a node that the structure
-/// allocates. A view or an iterator is not a handle, since any instance may read it.
+/// allocates. A view or an iterator is not a handle, since any instance may read it. Nor is an immutable snapshot.
 bool is_handle(Api& api, const std::string& structure, const std::string& type);
 /// The method "m(I)V" of the structure may read a field of the handle that refers to such a structure.
 bool reads_owner(Api& api, const std::string& structure, const std::string& method,

@@ -13,7 +13,7 @@
 //
 // The n-th write to an instance field, outside constructors, adds "#wn", and its redirection to null "#wnr". The n-th call that may be
 // one of a setter adds "#wcn", which stands for the writes of its callee. The n-th store into an array adds "#wan" and
-// "#wanr". They are not goals, but a test may show them.
+// "#wanr", and the n-th block copy "#wdn". They are not goals, but a test may show them.
 #pragma once
 
 #include <cstdint>
