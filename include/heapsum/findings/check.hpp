@@ -124,7 +124,6 @@ struct Defect {
   KeptFacts kept{};
 
   [[nodiscard]] bool is_of_law() const { return cause && !cause->law.empty(); }
-  /// Only `scan` reports these.
   [[nodiscard]] bool is_endless_loop() const { return kind == OutcomeKind::cut; }
 };
 

@@ -117,6 +117,7 @@ class Assessor {
     const bool has_all_inputs = std::ranges::all_of(search_.gaps, &Gap::is_of_search);
     const auto standing = [&](const Searched::Property& p) {
       if (is_hidden) return Standing::open;
+      if (!p.is_called) return Standing::not_reached;
       if (has_all_inputs && is_shown(p.obligation)) return Standing::pass;
       if (!is_settled) return Standing::open;
       return p.is_reached ? Standing::pass : Standing::not_reached;

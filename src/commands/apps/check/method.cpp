@@ -15,6 +15,7 @@
 #include <heapsum/projects/targets.hpp>
 #include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/keeping.hpp>
+#include <heapsum/syntax/reach.hpp>
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/reasons.hpp>
 #include <heapsum/unfold/plan.hpp>
@@ -278,14 +279,16 @@ class MethodRun {
   void list_properties(const std::set<Site>& failing) {
     const bool is_java = program_.is_from_class_files();
     searched_.has_lost_origin = is_java && ledger_.has_lost_origin();
+    const std::set called(std::from_range,
+                          syntax::reached_code(program_, program_[program_.entry].body));
     for (const Site& site : sites(program_)) {
       if (is_java && site.kind == OutcomeKind::exception &&
           blame::throws_variable(program_, site.where))
         searched_.rethrows.push_back(obligation_at(site));
       if (!failing.contains(site) && !passes_on(site) && is_listed(site))
-        searched_.properties.push_back({obligation_at(site), site.kind,
-                                        explored_.place_of(site.where),
-                                        ledger_.looked_at().contains(site)});
+        searched_.properties.push_back(
+            {obligation_at(site), site.kind, explored_.place_of(site.where),
+             ledger_.looked_at().contains(site), called.contains(site.where)});
     }
   }
 

@@ -55,7 +55,9 @@ std::vector<std::string> refusal_lines(const Grounds& grounds) {
 
 Statements trusted_facts(const CheckFindings& findings) {
   const Grounds& grounds = findings.grounds;
-  if (!grounds.is_java || std::ranges::none_of(findings.methods, claims_safety)) return {};
+  if (std::ranges::none_of(findings.methods, claims_safety) ||
+      (!grounds.is_java && grounds.trusted.empty() && grounds.unchecked.empty()))
+    return {};
   const auto ends = [](const MethodCheck& m) { return m.induction && m.induction->is_on_trees; };
   Statements all{{},
                  {std::ranges::any_of(findings.methods, ends)
