@@ -119,8 +119,9 @@ def tidy_commands(files: Sequence[Path], build: Path) -> list[list[str]]:
         return []
     units = build_units(build)
     chosen: dict[int, Unit] = {}
-    # A unit can have only one main.
-    programs = [file for file in files if "\nint main(" in file.read_text()][1:]
+    # A unit can have only one definition of each.
+    programs = [file for start in ("main", "heapsum::cli::start")
+                for file in [one for one in files if f"\nint {start}(" in one.read_text()][1:]]
     for file in files:
         if file in programs:
             continue

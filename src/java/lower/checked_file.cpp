@@ -13,7 +13,7 @@ using analysis::Point;
 using classfile::Opcode;
 
 std::string source_of(const classfile::ClassFile& c) {
-  const std::string outermost = classfile::top_level(std::string(c.name));
+  std::string outermost = classfile::top_level(std::string(c.name));
   if (!c.source_file) return outermost;
   return fmt::format("{}{}", outermost.substr(0, outermost.rfind('/') + 1), *c.source_file);
 }
@@ -72,10 +72,10 @@ std::vector<std::string> CheckedFile::classes_for(const Start& start, const Java
   for (const std::string& name : start.beside) add(name, true);
   for (const std::string& name : names.classes | std::views::values)
     add(name, classfile::is_of_the_runtime(name));
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    const std::string outermost = classfile::top_level(all[i]);
+  for (std::size_t next = 0; next < all.size();) {
+    const std::string name = all[next++], outermost = classfile::top_level(name);
     add(outermost, false);
-    for (const classfile::InnerClass& nested : world_.hierarchy.find(all[i]).file->inner_classes)
+    for (const classfile::InnerClass& nested : world_.hierarchy.find(name).file->inner_classes)
       if (nested.inner.starts_with(outermost + "$")) add(std::string(nested.inner), false);
   }
   return all;

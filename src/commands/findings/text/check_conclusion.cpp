@@ -163,23 +163,27 @@ class CheckConclusion {
       const std::string verdict = m.vacuous ? "vacuous" : word(m.verdict);
       say("", "{}  {}  {}", padded(m.entry, widest),
           m.vacuous ? ink_.warning(padded(verdict, 12)) : padded_verdict(m.verdict), looked_at(m));
-      const std::vector<std::string> reasons = new_reasons(m);
-      const Verdict gate = m.gate();
-      if (!m.uncovered.empty() && (gate == Verdict::within_bounds || gate == Verdict::inconclusive))
-        item('-', m.uncovered);
-      for (const std::string& reason : reasons) item('-', reason);
-      if (m.states) states(*m.states, reasons);
-      if (m.induction && !m.induction->open_on_trees.empty() && gate != Verdict::violation &&
-          gate != Verdict::safe && (m.options.keeps_invariants || style_.verbose))
-        item('-', "not proved for every size: " + m.induction->open_on_trees);
-      if (m.induction && m.induction->is_on_trees)
-        proof_on_trees(m, *m.induction);
-      else if (m.induction)
-        induction(*m.induction, m.verdict);
-      if (m.proof && m.verdict == Verdict::inconclusive) not_proved(*m.proof);
-      if (const std::string text = covered_inputs(m); !text.empty()) item('+', text);
-      if (m.lists_unreached()) unreached(m.unreached);
+      details(m);
     }
+  }
+
+  void details(const MethodCheck& m) {
+    const std::vector<std::string> reasons = new_reasons(m);
+    const Verdict gate = m.gate();
+    if (!m.uncovered.empty() && (gate == Verdict::within_bounds || gate == Verdict::inconclusive))
+      item('-', m.uncovered);
+    for (const std::string& reason : reasons) item('-', reason);
+    if (m.states) states(*m.states, reasons);
+    if (m.induction && !m.induction->open_on_trees.empty() && gate != Verdict::violation &&
+        gate != Verdict::safe && (m.options.keeps_invariants || style_.verbose))
+      item('-', "not proved for every size: " + m.induction->open_on_trees);
+    if (m.induction && m.induction->is_on_trees)
+      proof_on_trees(m, *m.induction);
+    else if (m.induction)
+      induction(*m.induction, m.verdict);
+    if (m.proof && m.verdict == Verdict::inconclusive) not_proved(*m.proof);
+    if (const std::string text = covered_inputs(m); !text.empty()) item('+', text);
+    if (m.lists_unreached()) unreached(m.unreached);
   }
 
   void item(char sign, const std::string& text) { all_.push_back(signed_item(sign, text)); }

@@ -169,13 +169,23 @@ class MethodTests {
     return program_.source.place(program_[e].where.begin).line;
   }
 
+  /// Returns nothing unless the edge leads back to the head of a loop.
+  [[nodiscard]] std::vector<ExprId> tests_of_loop(ExprId owner, const Edge& back,
+                                                  const std::vector<Edge>& edges) const {
+    std::vector<ExprId> tests;
+    for (const syntax::Loop& loop : syntax::loops_in(program_, syntax::CallGraph(program_), owner))
+      if (loop.head == syntax::Label{owner, static_cast<std::uint32_t>(back.to)} &&
+          loop.blocks.contains(static_cast<std::uint32_t>(back.from)))
+        for (const Edge& inner : edges)
+          if (inner.test && loop.code.contains(*inner.test)) tests.push_back(*inner.test);
+    return tests;
+  }
+
   /// Bytecode has a block for each operand of `&&`, and those of one statement share their line. A throw behind a loop follows all
   /// tests of the loop, as where a search has found nothing.
   [[nodiscard]] std::vector<ExprId> tests_of_block(ExprId owner, const syntax::Blocks& all,
                                                    ExprId body) const {
     const std::vector<Edge> edges = edges_of(all);
-    const std::vector<syntax::Loop> loops =
-        syntax::loops_in(program_, syntax::CallGraph(program_), owner);
     std::vector<ExprId> tests;
     std::vector<std::size_t> blocks{static_cast<std::size_t>(
         std::ranges::find(all.blocks, body, &syntax::Block::body) - all.blocks.begin())};
@@ -201,13 +211,8 @@ class MethodTests {
       for (const Edge& edge : edges) {
         if (edge.to != block) continue;
         if (is_first || (edge.test && is_of_same_statement(*edge.test))) add(edge);
-        for (const syntax::Loop& loop : loops)
-          if (loop.head == syntax::Label{owner, static_cast<std::uint32_t>(block)} &&
-              loop.blocks.contains(static_cast<std::uint32_t>(edge.from)))
-            for (const Edge& inner : edges)
-              if (inner.test && loop.code.contains(*inner.test) &&
-                  !std::ranges::contains(tests, *inner.test))
-                tests.push_back(*inner.test);
+        for (const ExprId test : tests_of_loop(owner, edge, edges))
+          if (!std::ranges::contains(tests, test)) tests.push_back(test);
       }
     };
     for (std::size_t known = 0; std::exchange(known, blocks.size()) != blocks.size();)

@@ -40,7 +40,7 @@ struct Variant {
   syntax::ExprId prepend(syntax::ExprId first, syntax::ExprId to) {
     std::vector<syntax::Expr>& exprs = target.program.exprs;
     const syntax::ExprId moved(exprs.size());
-    exprs.push_back(syntax::Expr(exprs[to.index()]));
+    exprs.push_back(exprs[to.index()]);
     exprs[to.index()].node = syntax::Begin{{first, moved}};
     return moved;
   }

@@ -91,8 +91,9 @@ class IdleSearch {
       if (end.bound != semantics::Bound::iterations) return;
       std::erase_if(open_, [&](const LoweredLoop& loop) {
         auto d = defect_of(path, loop);
-        if (d) found.push_back(*std::move(d));
-        return d.has_value();
+        if (!d) return false;
+        found.push_back(*std::move(d));
+        return true;
       });
     };
     hooks.keep = desk_.keep();

@@ -15,6 +15,32 @@ bool needs_coverage(const Row& row) {
           row.grounds.trusted.contains(assumptions::Trust::jdk_models));
 }
 
+namespace {
+
+void add_unreached(const Versions& versions, const std::set<std::string>& reached,
+                   std::vector<Row>& rows) {
+  using report::EquivVerdict;
+  // A limit or an interrupt may have kept the code of a caller from being lowered. Calls can still show a difference in it.
+  std::set<std::string> differing, undecided;
+  for (const Row& row : rows) {
+    if (row.method.verdict() == EquivVerdict::different) differing.insert(row.method.entry);
+    if (row.method.verdict() == EquivVerdict::inconclusive) undecided.insert(row.method.entry);
+  }
+  for (const auto& [method, where] : versions.changed) {
+    if (reached.contains(method)) continue;
+    const std::set<std::string> callers = versions.callers_of(method);
+    if (std::ranges::find_first_of(callers, differing) != callers.end()) continue;
+    const auto open = std::ranges::find_first_of(callers, undecided);
+    rows.emplace_back(Row{{.entry = method, .where = where}})
+        .method.add_reason(
+            open == callers.end()
+                ? "it changed, and no compared method calls it"
+                : fmt::format("it changed, and the comparison of {} did not reach it", *open));
+  }
+}
+
+}  // namespace
+
 void settle(const Versions& versions, std::vector<Row>& rows) {
   using report::EquivVerdict;
   std::set<ChangedBlock> compared;
@@ -40,23 +66,7 @@ void settle(const Versions& versions, std::vector<Row>& rows) {
             fmt::format("no path {} runs through the changed code of {}{}", limit, block.method,
                         block.line == 0 ? "" : fmt::format(" at line {}", block.line)));
   }
-  // A limit or an interrupt may have kept the code of a caller from being lowered. Calls can still show a difference in it.
-  std::set<std::string> differing, undecided;
-  for (const Row& row : rows) {
-    if (row.method.verdict() == EquivVerdict::different) differing.insert(row.method.entry);
-    if (row.method.verdict() == EquivVerdict::inconclusive) undecided.insert(row.method.entry);
-  }
-  for (const auto& [method, where] : versions.changed) {
-    if (reached.contains(method)) continue;
-    const std::set<std::string> callers = versions.callers_of(method);
-    if (std::ranges::find_first_of(callers, differing) != callers.end()) continue;
-    const auto open = std::ranges::find_first_of(callers, undecided);
-    rows.emplace_back(Row{{.entry = method, .where = where}})
-        .method.add_reason(
-            open == callers.end()
-                ? "it changed, and no compared method calls it"
-                : fmt::format("it changed, and the comparison of {} did not reach it", *open));
-  }
+  add_unreached(versions, reached, rows);
 }
 
 }  // namespace heapsum::equiv

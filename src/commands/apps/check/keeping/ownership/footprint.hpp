@@ -15,8 +15,8 @@ namespace heapsum::check {
 class Footprint {
  public:
   /// The target and the roles must outlive it.
-  Footprint(const programs::Target& target, const syntax::Roles& roles, syntax::ClassId of,
-            std::vector<syntax::MethodId> invariants);
+  Footprint(const programs::Target& target, const syntax::Roles& of_target, syntax::ClassId checked,
+            std::vector<syntax::MethodId> methods);
 
   /// An object of which the entry asserts them: an operand, or the outer object that these fields lead to from it.
   struct Operand {

@@ -300,7 +300,8 @@ class RunJudge {
       for (const HeapEdge& edge : edges_of(program_, heap, l))
         if (const std::string field = source_.field_name(heap[l].of, edge.slot); !field.empty())
           open.emplace_back(edge.to,
-                            path + (path.empty() || field.starts_with('[') ? "" : ".") + field);
+                            fmt::format("{}{}{}", path,
+                                        path.empty() || field.starts_with('[') ? "" : ".", field));
     }
     return "an object of the class " + of;
   }

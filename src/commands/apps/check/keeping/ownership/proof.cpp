@@ -72,8 +72,8 @@ class OwnershipProof final : ValueFlow {
                          syntax::Type type) override {
     if (holder.kind == Kind::inner) {
       const std::vector<syntax::FieldOf>& path = footprint_.operands[holder.number].path;
-      const auto hops = static_cast<std::size_t>(holder.depths.read);
-      if (f == path[path.size() - hops]) return typed(operand(holder.number, hops - 1), type);
+      const auto hops = static_cast<std::uint8_t>(holder.depths.read);
+      if (f == path[path.size() - hops]) return typed(operand(holder.number, hops - 1U), type);
     }
     const bool is_foreign = holder.kind == Kind::inner || holder.kind == Kind::foreign;
     const Depths depths = footprint_.behind(holder.depths, f);
