@@ -280,7 +280,7 @@ class MethodRun {
     const bool is_java = program_.is_from_class_files();
     searched_.has_lost_origin = is_java && ledger_.has_lost_origin();
     const std::set called(std::from_range,
-                          syntax::reached_code(program_, program_[program_.entry].body));
+                          syntax::CallGraph(program_).code(program_[program_.entry].body));
     for (const Site& site : sites(program_)) {
       if (is_java && site.kind == OutcomeKind::exception &&
           blame::throws_variable(program_, site.where))
