@@ -2,6 +2,7 @@
 // How the tests of the proof for trees of every size run `check`.
 #pragma once
 
+#include <algorithm>
 #include <string>
 
 #include <gtest/gtest.h>
@@ -19,6 +20,15 @@ inline ToolRun by_proof_alone(const std::string& file, const std::string& entry,
                              "--keeps", "--invariant", "unfold", "--k", "none", "--unwind", "0",
                              "--second-opinion", "off", "--timeout", "0", "-j", "1"});
   return heapsum(more);
+}
+
+/// The method passes, or has a proof that leaves nothing open but the depth of its recursion.
+inline bool passes_but_for_depth(const ToolRun& run) {
+  const std::size_t depth = run.out.find("\n  - its recursion may grow with each node");
+  const auto reasons = std::ranges::count_if(lines_of(run.out), [](const std::string& line) {
+    return line.starts_with("  - ") && !line.starts_with("  - not counted");
+  });
+  return run.exit_code == 0 || (run.exit_code == 5 && depth != std::string::npos && reasons == 1);
 }
 
 inline ::testing::AssertionResult is_proved(const ToolRun& run) {

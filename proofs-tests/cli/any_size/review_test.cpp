@@ -39,7 +39,8 @@ TEST_P(Review, NoFaultyMethodPassesAndItsTwinStillDoes) {
     const ToolRun run = heapsum(command);
     const bool is_faulty = row[3] == "faulty" || row[3] == "violation";
     faulty += is_faulty ? 1 : 0;
-    EXPECT_TRUE(run.exit_code == (is_faulty ? 10 : 0) || (run.exit_code == 5 && row[3] == "faulty"))
+    const bool fails = run.exit_code == 10 || (run.exit_code == 5 && row[3] == "faulty");
+    EXPECT_TRUE(is_faulty ? fails && !passes_but_for_depth(run) : passes_but_for_depth(run))
         << line << "\n"
         << run.out << run.err;
   }

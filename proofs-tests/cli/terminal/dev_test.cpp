@@ -107,13 +107,13 @@ TEST(Dev, NamesThePackagesWhereThereIsNoDebian) {
       << run.err;
 }
 
-TEST(Tiers, SplitsTheSlowCasesIntoTenPartsOfTheSameCost) {
+TEST(Tiers, SplitsTheSlowCasesIntoTwentyPartsOfTheSameCost) {
   const ToolRun run = shell(R"py(cd tools/testing && python3 -B -c '
 from tiers import Path, Tiers
-costs = {f"a_test:A.B{n}": n for n in range(1, 21)}
+costs = {f"a_test:A.B{n}": n for n in range(1, 41)}
 labels = Tiers([], costs).labels(dict.fromkeys(costs, Path("java")))
-print(*(sum(costs[c] for c in costs if labels[c] == ["tier-slow", f"tenth-{n}"]) for n in range(10)))')py");
-  EXPECT_EQ(run.out, "21 21 21 21 21 21 21 21 21 21\n") << run.err;
+print(*(sum(costs[c] for c in costs if labels[c] == ["tier-slow", f"part-{n}"]) for n in range(20)))')py");
+  EXPECT_EQ(run.out, "41 41 41 41 41 41 41 41 41 41 41 41 41 41 41 41 41 41 41 41\n") << run.err;
 }
 
 TEST(Dev, InstallsTheFirstAlternativeThatTheSystemOffers) {

@@ -299,7 +299,8 @@ TEST(UnfoldSeparate, AnObjectThatIsNotTheRootMayLieBelowIt) {
   // Two levels have no grandchild. The parameter may still be the root of another tree.
   const ToolRun shallow = keeps_of(methods, {"--k", "2"});
   EXPECT_EQ(shallow.exit_code, 5);
-  EXPECT_TRUE(shallow.out.contains("may build or change another")) << shallow.out;
+  EXPECT_TRUE(shallow.out.contains("it writes size of p, which may be a part of a further object"))
+      << shallow.out;
   EXPECT_FALSE(shallow.out.contains("undecided")) << shallow.out;
   EXPECT_EQ(keeps_of(methods, {"--k", "3"}).exit_code, 10);
 }
