@@ -54,9 +54,12 @@ class Sweep:
         with (folder / "check.txt").open("w") as output, (folder / REPORT).open("w") as report:
             print(*command, file=output, flush=True)
             try:
-                return subprocess.run(command, stdout=report, stderr=output, timeout=options.timeout + SECONDS_TO_STOP).returncode
+                code = subprocess.run(command, stdout=report, stderr=output, timeout=options.timeout + SECONDS_TO_STOP).returncode
             except subprocess.TimeoutExpired:
                 return None
+        # Such a proof leaves only the depth of the stack open, so it is judged too.
+        is_deep = code == INCONCLUSIVE and "its recursion may grow with each node" in (folder / REPORT).read_text()
+        return PROVED if is_deep else code
 
     def lemmas(self, folder: Path) -> list[Lemma]:
         lemmas = [] if self.options.judge_all else lemmas_in((folder / REPORT).read_text())

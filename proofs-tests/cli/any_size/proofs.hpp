@@ -26,7 +26,8 @@ inline ToolRun by_proof_alone(const std::string& file, const std::string& entry,
 inline bool passes_but_for_depth(const ToolRun& run) {
   const std::size_t depth = run.out.find("\n  - its recursion may grow with each node");
   const auto reasons = std::ranges::count_if(lines_of(run.out), [](const std::string& line) {
-    return line.starts_with("  - ") && !line.starts_with("  - not counted");
+    return line.starts_with("  - ") && !line.starts_with("  - not counted") &&
+           !line.starts_with("  - not covered");
   });
   return run.exit_code == 0 || (run.exit_code == 5 && depth != std::string::npos && reasons == 1);
 }

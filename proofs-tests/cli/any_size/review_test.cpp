@@ -14,6 +14,7 @@
 namespace heapsum::testing::review_test {
 namespace {
 
+using any_size::passes_but_for_depth;
 using unfolding::Words;
 
 Words split(const std::string& text, const char* at) {

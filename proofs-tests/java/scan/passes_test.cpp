@@ -151,8 +151,10 @@ TEST_F(ScanPasses, EachExcusesAnEndlessLoopOnlyByALambdaWithAResult) {
   for (const std::string pass : {"concrete", "symbolic"}) {
     const json all =
         scanned(source("Pump"), "-j 1 --show bug,rejected --search " + pass)["findings"];
-    EXPECT_EQ(of_entry(all, "await")["label"], "rejected argument") << pass;
-    EXPECT_EQ(of_entry(all, "skipBlanks")["label"], "rejected argument") << pass;
+    // The symbolic pass replays no failure that the code itself excuses.
+    const json excused = pass == "concrete" ? json("rejected argument") : json();
+    EXPECT_EQ(of_entry(all, "await")["label"], excused) << pass;
+    EXPECT_EQ(of_entry(all, "skipBlanks")["label"], excused) << pass;
     EXPECT_EQ(of_entry(all, "each")["label"], "bug") << pass;
   }
 }

@@ -61,8 +61,13 @@ bool uses_sequenced_collections(const MethodPlace& place) {
     const auto* c = std::get_if<classfile::ClassConstant>(&named);
     return c != nullptr && is_sequenced(c->name);
   };
+  // The constants of an inherited method are not in the file of its owner.
+  const bool is_declared = place.owner->file != nullptr &&
+                           std::ranges::contains(place.owner->file->methods, place.method,
+                                                 [](const classfile::Method& m) { return &m; });
   return is_sequenced(place.method->descriptor) ||
-         (place.method->code && std::ranges::any_of(place.method->code->instructions, names_one));
+         (is_declared && place.method->code &&
+          std::ranges::any_of(place.method->code->instructions, names_one));
 }
 
 std::string refusal_of_models(World& world, bool is_raw) {
