@@ -177,8 +177,8 @@ TEST(CoqTie, WithoutABoundOnDepthOnlyUnwindEndsARunAndThePathsAreTheSame) {
     const std::optional<std::string> found = difference(program, bounds, {}, tally);
     return found ? *found + "with no bound in place of the k below" : found;
   };
-  expect_of_random_programs({.count = program_count() / 10, .vocabulary = proved_vocabulary()},
-                            check);
+  expect_of_random_programs(
+      {.count = std::max(100, program_count() / 10), .vocabulary = proved_vocabulary()}, check);
   // The loop of this program would follow a list of any length.
   const syntax::Program list = loaded(contents("examples/papers/floyd-list.javalite"));
   Tally tally;
