@@ -34,11 +34,6 @@ class Keys<K extends Comparable<K>> {
     if (tall() && key != null && key.compareTo(top.key) == 0) top.key = key;
   }
 
-  // A null argument is stored without an exception.
-  void replaceOrErase(K key) {
-    if (tall() && top.low != null && (key == null || key.compareTo(top.low.key) == 0)) top.low.key = key;
-  }
-
   // The other order may tie keys that differ.
   void replaceByOther(K key) {
     if (tall() && other != null && key != null && other.compare(key, top.key) == 0) top.key = key;
@@ -95,10 +90,5 @@ class Keys<K extends Comparable<K>> {
     if (top != null || key == null) return;
     top = new Cell();
     top.key = key;
-  }
-
-  // The only cell needs no key, so this is right.
-  void plantEmpty() {
-    if (top == null) top = new Cell();
   }
 }
