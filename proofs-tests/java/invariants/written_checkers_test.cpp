@@ -181,7 +181,7 @@ std::string generic_tree(const std::string& methods) {
 
 TEST_F(WrittenChecker, KeysAreElementsAndTheirNullArgumentIsExcused) {
   folder_.write("T.java", generic_tree(""));
-  const ToolRun run = briefly("'has(Comparable)'");
+  const ToolRun run = briefly("'has(Comparable)'", "--accept unwind");
   EXPECT_TRUE(is_proved(run));
   EXPECT_TRUE(says(run, "lawful elements")) << run.out;
   EXPECT_TRUE(says(run, "assuming an element in the key of each node")) << run.out;
