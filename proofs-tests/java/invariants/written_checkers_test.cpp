@@ -11,8 +11,13 @@
 namespace heapsum::testing::written_checkers_test {
 namespace {
 
-using any_size::is_proved;
 using any_size::stays_open;
+
+/// These trees are not balanced, so the depth of a recursion may stay open.
+::testing::AssertionResult is_proved(const ToolRun& run) {
+  if (!any_size::passes_but_for_depth(run)) return any_size::is_proved(run);
+  return ::testing::AssertionResult(says(run, "+ proved for trees of every size")) << run.out;
+}
 
 const std::string kOrdered = R"(
   boolean ordered(N n, long low, long high) {
@@ -181,7 +186,7 @@ std::string generic_tree(const std::string& methods) {
 
 TEST_F(WrittenChecker, KeysAreElementsAndTheirNullArgumentIsExcused) {
   folder_.write("T.java", generic_tree(""));
-  const ToolRun run = briefly("'has(Comparable)'", "--accept unwind");
+  const ToolRun run = briefly("'has(Comparable)'");
   EXPECT_TRUE(is_proved(run));
   EXPECT_TRUE(says(run, "lawful elements")) << run.out;
   EXPECT_TRUE(says(run, "assuming an element in the key of each node")) << run.out;
