@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // No verdict of --keeps depends on the names of fields and private methods, or on a method that nothing calls.
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <regex>
@@ -13,6 +12,7 @@
 
 #include "../reading/folder.hpp"
 #include "java/java_tests.hpp"
+#include "samples.hpp"
 
 namespace heapsum::testing::renaming_test {
 namespace {
@@ -79,7 +79,7 @@ void expect_same_verdicts(const std::vector<Row>& rows) {
 
 TEST(Renaming, ChangesNoVerdictOfASample) {
   HS_NEEDS_JDK();
-  expect_same_verdicts(rows_of_review(std::getenv("HEAPSUM_FULL") != nullptr ? 17 : 151));
+  expect_same_verdicts(rows_of_review(is_full_run() ? 17 : 151));
 }
 
 }  // namespace
