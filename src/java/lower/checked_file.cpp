@@ -73,9 +73,10 @@ std::vector<std::string> CheckedFile::classes_for(const Start& start, const Java
   for (const std::string& name : names.classes | std::views::values)
     add(name, classfile::is_of_the_runtime(name));
   for (std::size_t next = 0; next < all.size();) {
-    const std::string name = all[next++], outermost = classfile::top_level(name);
+    const classfile::ClassFile& file = *world_.hierarchy.find(all[next]).file;
+    const std::string outermost = classfile::top_level(all[next++]);
     add(outermost, false);
-    for (const classfile::InnerClass& nested : world_.hierarchy.find(name).file->inner_classes)
+    for (const classfile::InnerClass& nested : file.inner_classes)
       if (nested.inner.starts_with(outermost + "$")) add(std::string(nested.inner), false);
   }
   return all;
