@@ -155,10 +155,11 @@ struct Induction {
   std::string why_not{};  // nothing: why
   std::vector<Loop> loops{};
   std::vector<Recursion> recursions{};
-  /// The proof has a summary of each recursion and loop on folded trees. It shows that the method ends, too.
-  bool is_on_trees = false;
+  /// The proof is about the structures that the invariant admits. It shows that the method ends, too.
+  bool is_any_size = false;
+  std::string structures = "trees";  // or "lists", "arrays", "inputs"
   bool is_depth_open = false;   // on trees: a recursion may grow with each node, and fill the stack
-  std::string open_on_trees{};  // why there is no such proof; empty if none was tried
+  std::string why_not_any_size{};  // why there is no such proof; empty if none was tried
   std::set<TrustedFact> trusted{};
   std::vector<std::string> passes{}, other_passes{};  // on trees, if the proof leaves some out
 };
@@ -178,13 +179,24 @@ struct Proof {
   [[nodiscard]] bool is_complete() const { return why_not.empty() && open.empty(); }
 };
 
-/// One entry method.
+/// For which inputs a claim of --keeps holds.
+struct Extent {
+  enum class Kind : std::uint8_t { every_size, bounded, open, broken };
+  Kind kind = Kind::open;
+  std::string bounds{};  // that have left inputs out: "k 3, unwind 4"
+};
+
+struct Extents {
+  Extent invariant{}, failures{};
+};
+
 /// Lines of the user's Java code that no explored path reached, in ascending order.
 struct UnreachedLines {
   std::string file;
   std::vector<std::uint32_t> lines;
 };
 
+/// One entry method.
 struct MethodCheck {
   std::string entry;
   Verdict verdict = Verdict::inconclusive;
@@ -203,6 +215,7 @@ struct MethodCheck {
   bool assumes_keys = false, stores_unasserted_keys = false;
   /// Of the rule of ownership: a failure on objects that share a part was dropped, or the method may make objects share one.
   bool assumes_separation = false, breaks_separation = false;
+  std::optional<Extents> extents{};  // only with --keeps
 
   [[nodiscard]] Verdict gate() const { return apart_from_excused.value_or(verdict); }
   /// Only a verdict that claims safety lists its unreached lines.
@@ -246,6 +259,8 @@ struct CheckFindings {
   std::vector<std::string> time_limits{};  // that have cut runs on a JVM, as sentences
   bool has_built_inputs = false;
   bool counts_only_bugs = false;   // by default, so the user has excused no other failure
+  std::vector<std::string> found_checkers{};  // that --keeps has taken without --assume-method
+  std::vector<std::string> built_claims{};    // what holds of the states that calls build, where no proof does
   bool suits_built_inputs = true;  // a hint may recommend that option
 
   /// Returns the verdict that chooses the exit code.
@@ -254,6 +269,7 @@ struct CheckFindings {
 
 const char* word(Verdict verdict);
 const char* word(Standing standing);
+const char* word(Extent::Kind kind);
 /// "rejected argument"
 const char* word(Label label);
 /// "null dereference", "uncaught exception Full", "endless loop"

@@ -66,6 +66,7 @@ struct Scenario {
   Outcome outcome{};
   std::vector<KeptInvariant> kept{};
   callers::Calls calls{};  // the statements as data
+  bool skips_call = false;  // a replay only tests `kept` on the input
 };
 
 /// The calls of a generated entry, which take its parameters in turn.

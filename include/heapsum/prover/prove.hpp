@@ -47,6 +47,8 @@ struct Obligation {
 /// Returns Obligation::what of a run-time error or a failed assertion, such as "NullPointerException".
 std::string name_of_error(semantics::OutcomeKind kind);
 
+/// A proof for every size may trust that no list or array has more than 2 to this power of elements.
+inline constexpr int kBitsOfElements = 28;
 /// The one reason to give up that may depend on the clock.
 inline constexpr const char* kBudgetIsOver = "a limit of the run was reached";
 
@@ -95,6 +97,9 @@ struct Rules {
   bool has_stack = false;    // a recursion needs a measure that fits Program::stack
   /// The caller promises that the code of these methods means what src/java/jml/Jml.java says.
   programs::ContractPrimitives primitives{};
+  /// Those of --keeps. Unless they are asserted, the caller has shown that they hold afterwards.
+  enum class Invariants : std::uint8_t { asserted, only_assumed, ignored };
+  Invariants invariants = Invariants::asserted;
 };
 
 /// Proves single properties of a program that the machine runs: Javalite, or Java without abstract models. Unless it gives up,

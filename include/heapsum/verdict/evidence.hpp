@@ -49,7 +49,7 @@ struct Searched {
 /// Whatever the bounds are, the method fails only at the open obligations.
 struct Proved {
   /// Only `models` has a program of its own, so only its obligations are instructions.
-  enum class By : std::uint8_t { trees, induction, lengths, models };
+  enum class By : std::uint8_t { any_size, induction, lengths, effects, models };
 
   By by = By::induction;
   bool has_given_up = true;
@@ -92,6 +92,7 @@ struct Premise {
   report::Verdict verdict = report::Verdict::inconclusive;
   report::Verdict gate = report::Verdict::inconclusive;  // without excused defects
   std::string sentence{};
+  bool is_of_depth = false;  // it concerns only a full stack, and not the invariant
 
   /// It was searched within bounds, and the search has left nothing else open.
   static Premise within_bounds(const std::string& why) {

@@ -19,7 +19,7 @@ namespace {
 
 constexpr const char* kCheckExamples = R"(Examples:
   heapsum check List.java --inputs built                      can any sequence of public calls fail?
-  heapsum check List.java --assume-method repOK               check each method on valid lists
+  heapsum check List.java --keeps                             does each method keep repOK true?
   heapsum check list.javalite                                 check the methods of the entry's class
   heapsum check list.javalite --class Node -v                 check Node, and list every property
   heapsum check shop --exclude generated                      check a folder, jar or built project
@@ -100,6 +100,10 @@ void settle_keeping(const CLI::App& check, Check& into) {
       !into.what.entry.empty() || !java.include.empty() || !java.exclude.empty() ||
       (!into.of_class.empty() && programs::may_be_java(into.what.program));
   const auto is_given = [&](const char* name) { return check.count(name) > 0; };
+  into.how.admits_walks = std::ranges::none_of(
+      std::array{"--region", "--implementation", "--no-symbolic-null", "--no-symbolic-alias",
+                 "--by-contract", "--modular", "--unknown"},
+      is_given);
   if (!is_given("--elements") && programs::may_be_java(into.what.program))
     use_lawful_elements(check, into.what);
   if (std::ranges::any_of(std::array{"--invariant", "--k", "--unwind"}, is_given)) return;
@@ -232,8 +236,8 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
   add_tree(check, into.what);
   check.add_flag_callback(
       "--keeps", [&into] { into.what.keeps.emplace(); },
-      "Check that each method keeps the invariants of --assume-method: assert them wherever a "
-      "caller gets an object back");
+      "Check that each method keeps the class's checker true, wherever a caller gets an object "
+      "back. The checker has @CheckRep or a name such as repOK, unless --assume-method names it");
   add_contracts(check, into.what);
   add_bounds_of_check(check, into.how, flags);
   add_property(check, into);
@@ -263,10 +267,10 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
   add_limits(check, into.how.how.limits);
   check.final_callback([&check, &into, &flags] {
     check_methods(check, into.how.how, into.what.entry, into.of_class);
-    check_invariant(into.what, into.how.how);
-    if (into.what.keeps && into.what.assumed.empty())
-      throw CLI::ValidationError(
-          "--keeps: no invariant is assumed\n  hint: --assume-method C.m names it");
+    // --keeps finds its invariant later.
+    programs::Wanted with_invariant = into.what;
+    if (into.what.keeps) with_invariant.assumed.emplace_back();
+    check_invariant(with_invariant, into.how.how);
     if (into.what.keeps && (into.how.has_built_inputs || into.find_invariants))
       throw CLI::ValidationError(
           "--keeps cannot be combined with --inputs built or --find-invariants, which assert "

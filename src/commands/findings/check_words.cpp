@@ -72,6 +72,11 @@ std::string rule_id(OutcomeKind kind) {
   return id;
 }
 
+const char* word(Extent::Kind kind) {
+  constexpr std::array kWords{"every size", "bounded", "open", "broken"};
+  return kWords.at(static_cast<std::size_t>(kind));
+}
+
 const Defect* defect_of(const CheckFindings& findings, const Property& p) {
   const auto at = std::ranges::find_if(findings.defects, [&](const Defect& d) {
     return d.kind == p.kind && d.where.text == p.where.text && shown(d.where) == shown(p.where);

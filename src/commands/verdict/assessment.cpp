@@ -41,8 +41,8 @@ class Assessor {
   Assessment assess() && {
     apply_proofs_of_searched();
     for (const Proved& proof : table_.proofs())
-      if (proof.by == Proved::By::trees && !found_.is_proved)
-        found_.induction->open_on_trees = proof.induction.open_on_trees;
+      if (proof.by == Proved::By::any_size && !found_.is_proved)
+        found_.induction->why_not_any_size = proof.induction.why_not_any_size;
     found_.coverage = coverage();
     judge_properties();
     for (const Proved& proof : table_.proofs())
@@ -78,6 +78,7 @@ class Assessor {
     }
     std::erase_if(joint_->open, [&](const Obligation& o) { return !proof.open.contains(o); });
     joint_->has_more_open &= proof.has_more_open;
+    joint_->induction.trusted.insert_range(proof.induction.trusted);
   }
 
   void apply_proofs_of_searched() {
@@ -123,6 +124,15 @@ class Assessor {
       return p.is_reached ? Standing::pass : Standing::not_reached;
     };
     for (const Searched::Property& p : search_.properties) found_.standings.push_back(standing(p));
+    if (joint_ && has_all_inputs && !is_hidden) split_proof(*joint_);
+  }
+
+  void split_proof(Proved rest) {
+    found_.proves_invariants = true;
+    for (const Searched::Property& p : search_.properties)
+      if (p.kind == report::OutcomeKind::invariant)
+        found_.proves_invariants &= rest.open.erase(p.obligation) == 0;
+    found_.proves_failures = is_closed(rest);
   }
 
   /// The properties of the searched program are not those of this proof, so it covers all of them or none.
@@ -171,7 +181,7 @@ class Assessor {
       return is_safe || is_at_settled_property(failure.defect);
     };
     const bool is_conditional = std::ranges::any_of(
-        table_.premises(), [](const Premise& p) { return p.verdict != report::Verdict::safe; });
+        table_.premises(), [](const Premise& p) { return p.verdict != report::Verdict::safe && !p.is_of_depth; });
     if (!is_conditional && std::ranges::any_of(table_.confirmed(), refutes)) refute();
     found_.coverage = Coverage::open;
   }
@@ -193,6 +203,7 @@ class Assessor {
   void refute() {
     found_.is_refuted = true;
     found_.is_proved = found_.rests_on_models = false;
+    found_.proves_invariants = found_.proves_failures = false;
     found_.gaps = search_.gaps;
     found_.coverage = Coverage::open;
     found_.induction.reset();

@@ -13,6 +13,12 @@ namespace heapsum::verdict {
 /// The inputs on which the method fails only as confirmed, the most first.
 enum class Coverage : std::uint8_t { all, within_accepted_bounds, open };
 
+inline Coverage coverage_of(report::Verdict premise) {
+  if (premise == report::Verdict::safe) return Coverage::all;
+  return premise == report::Verdict::within_bounds ? Coverage::within_accepted_bounds
+                                                   : Coverage::open;
+}
+
 struct Assessment {
   Coverage coverage = Coverage::open;
   std::vector<Gap> gaps{};                    // that no proof has discharged
@@ -20,6 +26,8 @@ struct Assessment {
   std::optional<report::Induction> induction{};
   std::optional<report::Proof> proof{};
   bool is_proved = false, rests_on_models = false;
+  /// Of a proof that leaves something open: nothing about an invariant is open, or nothing else is.
+  bool proves_invariants = false, proves_failures = false;
   bool has_closed_states = false;  // and the user accepts their bound
   bool rests_on_states = false;    // for the exit code, they stand in for the rest of the search
   bool is_refuted = false;         // a confirmed failure contradicts what heapsum has shown

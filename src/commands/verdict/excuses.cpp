@@ -19,7 +19,7 @@ std::string_view risk_of(const report::Defect& d, const Assessment& method) {
   if (!method.is_proved) return {};
   // The proof on trees covers the calls without that null apart from those with it. It treats a library's throw alike.
   if ((d.label == Label::null_argument || d.thrown_at) && !d.kept.refusal.empty() &&
-      method.induction && method.induction->is_on_trees)
+      method.induction && method.induction->is_any_size)
     return {};
   if (!d.is_known && d.label == Label::null_argument)
     return "may fail without a null argument beyond the bounds";
@@ -39,7 +39,7 @@ Excuse excuse_of(const report::Defect& excused, const Assessment& method) {
   if (const std::string_view risk = risk_of(excused, method); !risk.empty())
     return {Coverage::open, fmt::format("{} {}", shown(excused.where), risk)};
   if (!excused.is_known && !excused.kept.refusal.empty())
-    return {Coverage::all, "not counted: throws that refuse a call"};
+    return {Coverage::all, "not counted: refusals"};
   return {Coverage::all, excused.is_known ? "not counted: defects in the baseline"
                                           : "not counted: defects that --fail-on leaves out"};
 }

@@ -11,17 +11,13 @@
 
 #include "assessment.hpp"
 #include "excuses.hpp"
+#include "extents.hpp"
 
 namespace heapsum::verdict {
 
 namespace {
 
 using report::Verdict;
-
-Coverage coverage_of(Verdict premise) {
-  if (premise == Verdict::safe) return Coverage::all;
-  return premise == Verdict::within_bounds ? Coverage::within_accepted_bounds : Coverage::open;
-}
 
 /// Returns the verdict of a method in which no defect counts.
 Verdict without_defect(const Table& table, Verdict Premise::*of_premise) {
@@ -210,6 +206,7 @@ report::MethodCheck Table::row() const {
   report::MethodCheck m = held_.search ? held_.search->row : report::MethodCheck{};
   m.verdict = verdict();
   m.reasons = sentences_of(*this, found);
+  if (m.options.keeps_invariants) m.extents = extents_of(*this, found);
   if (found.induction) m.induction = std::move(found.induction);
   if (held_.built) m.states = held_.built->search;
   if (found.proof) m.proof = std::move(found.proof);

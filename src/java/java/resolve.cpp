@@ -172,6 +172,16 @@ KeptInvariant kept_by(const JavaView& view, syntax::ExprId assertion) {
 
 }  // namespace
 
+Scenario test_of_input(const JavaView& view, Scenario scenario) {
+  const syntax::Program& program = view.program();
+  scenario.skips_call = true;
+  scenario.kept.clear();
+  for (const syntax::ExprId assumption : program.assumptions)
+    if (!syntax::implied_by(program[syntax::invariant_call(program, assumption).target]))
+      scenario.kept.push_back(kept_by(view, assumption));
+  return scenario;
+}
+
 Scenario scenario_of(const JavaView& view, const semantics::InputHeap& input) {
   const syntax::Program& program = view.program();
   const lower::JavaNames& names = view.names();

@@ -39,6 +39,7 @@ class Writer {
     for (const java::KeptInvariant& kept : scenario_.kept)
       line("kept {} {} {} {} {} {}", kept.owner, kept.name, kept.is_static ? "static" : "virtual",
            kept.file.empty() ? "-" : kept.file, kept.line, fmt::join(kept.operands, " "));
+    if (scenario_.skips_call) line("skip");
     const java::Method& method = scenario_.call.method;
     line("run {} {} {} {}", method.owner, method.name, method.descriptor,
          names_.entry_is_static ? "static" : "virtual");

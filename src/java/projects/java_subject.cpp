@@ -268,9 +268,16 @@ Result<lower::OnDemand, std::string> JavaSubject::on_demand(const std::string& e
   start.input_use = java_options(wanted_).input_use;
   start.has_lawful_elements = java_options(wanted_).has_lawful_elements;
   start.named_classes = wanted_.named_classes;
-  if (wanted_.entry.empty() && wanted_.assumed.empty() && !is_main) start.facts = &facts();
   for (const std::string& m : wanted_.assumed)
     start.assumed.push_back(whole_entry(m, class_of_invariant(m, in, beside_, classes_), classes_));
+  // The class of an invariant is a seed of the facts, as the classes of the file are.
+  const auto is_of_file = [&](std::string invariant) {
+    invariant.resize(invariant.rfind('.', invariant.find('(')));
+    std::ranges::replace(invariant, '.', '/');
+    return invariant == in || std::ranges::contains(beside_, invariant);
+  };
+  if (wanted_.entry.empty() && !is_main && std::ranges::all_of(start.assumed, is_of_file))
+    start.facts = &facts();
   start.keeps = wanted_.keeps;
   start.assumes_tree = wanted_.assumes_tree;
   for (const Contracted& file : contracted_)

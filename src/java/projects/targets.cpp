@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/programs/deadline.hpp>
+#include <heapsum/projects/checker.hpp>
 #include <heapsum/projects/selection.hpp>
 #include <heapsum/projects/target_list.hpp>
 
@@ -45,17 +46,18 @@ const std::string* unused(const Wanted& wanted, const Targets& targets) {
 }
 
 /// Returns the complaint about an option that applies to none of the targets, or an empty string.
-std::string unused_option(const Wanted& wanted, const Targets& all) {
+std::string unused_option(const Wanted& wanted, const Targets& all, const Project* project) {
   if (const std::string* pattern = all.java ? unused_pattern(wanted, all) : nullptr)
     return fmt::format("heapsum: error: --unknown: no method that is called has the name {}\n",
                        *pattern);
   if (const RegionOf* r = unused_region(wanted.regions, all.methods)) return no_such_part(*r);
-  if (const std::string* m = unused(wanted, all))
-    return fmt::format(
-        "heapsum: error: --assume-method: no method of the class has an argument that "
-        "{} is about\n",
-        *m);
-  return {};
+  const std::string* m = unused(wanted, all);
+  if (m == nullptr) return {};
+  if (std::string why = project != nullptr ? checker_without_entry(*project, *m) : ""; !why.empty())
+    return why;
+  return fmt::format(
+      "heapsum: error: --assume-method: no method of the class has an argument that {} is about\n",
+      *m);
 }
 
 /// Returns a pattern of --include that matches only members in which no caller starts, such as private ones; null if there is none.
@@ -217,7 +219,7 @@ Result<Targets, std::string> all_targets(const TargetList& list, const Wanted& w
   std::string wrong =
       make_all(list, {wanted.budget.until(deadline_after(timeout_seconds, begin)), {instructions}},
                all.methods);
-  if (wrong.empty() && !list.is_project()) wrong = unused_option(wanted, all);
+  if (wrong.empty() && !list.is_project()) wrong = unused_option(wanted, all, list.project.get());
   if (!wrong.empty()) return Failure{std::move(wrong)};
   if (all.java) all.took = Clock::now() - begin;
   return all;

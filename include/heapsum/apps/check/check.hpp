@@ -67,6 +67,8 @@ struct Settings {
   bool excuses_refusals = false;   // as the default of --keeps
   bool is_selection = false;       // as in syntax::Keeps
   bool assumes_separation = true;  // with --keeps: no two objects of the input share a part
+  bool admits_walks = false;       // with --keeps: no option replaces code or restricts the calls
+  bool has_found_checkers = false;  // and no --assume-method has named them
 };
 
 /// Sets all that --inputs built implies.

@@ -10,7 +10,7 @@
 
 #include <heapsum/attempts/ladder.hpp>
 
-#include "method.hpp"
+#include "attempt/checked_method.hpp"
 
 namespace heapsum::check {
 

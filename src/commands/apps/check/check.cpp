@@ -2,6 +2,8 @@
 #include <heapsum/apps/check/check.hpp>
 
 #include <algorithm>
+#include <array>
+#include <ranges>
 #include <iterator>
 #include <map>
 #include <memory>
@@ -17,6 +19,7 @@
 #include "grounds/grounds.hpp"
 #include "java/origins.hpp"
 #include "java/reached.hpp"
+#include "keeping/calls/kept_by_calls.hpp"
 #include "keeping/verdicts.hpp"
 #include "labels/idle_loops.hpp"
 #include "made.hpp"
@@ -110,7 +113,7 @@ Settings for_one_round(Settings settings) {
 }
 
 /// Checks all methods, and those that are not safe again under each kind of invariants.
-std::vector<CheckedMethod> in_rounds(Supply& supply, const Settings& settings, Means means,
+std::vector<CheckedMethod> in_rounds(Supply& supply, const Settings& settings, const Means& means,
                                      const std::vector<Again>& assuming,
                                      std::vector<report::FoundInvariants>& invariants) {
   const Settings how = assuming.empty() ? settings : for_one_round(settings);
@@ -144,6 +147,10 @@ void finish(CheckFindings& f, const programs::TargetList& targets, const Setting
   for (report::MethodCheck& m : f.methods)
     if (!settings.ignored.empty() && m.gate() <= Verdict::within_bounds)
       m.reasons.emplace_back("not checked: the kinds of defect that --property leaves out");
+  // A crash may follow from a broken invariant.
+  std::ranges::stable_partition(f.defects, [](const report::Defect& d) {
+    return d.kind == report::OutcomeKind::invariant && !d.made_by.empty();
+  });
   f.has_built_inputs = settings.has_built_inputs;
   f.counts_only_bugs = settings.counts_only_bugs;
   f.suits_built_inputs = f.defects.empty() || suits_built_inputs(targets);
@@ -215,40 +222,98 @@ programs::Targets shown_on_page(Supply& supply, const std::vector<CheckedMethod>
   return all;
 }
 
+/// The state of one check, and its steps.
+struct Run {
+  const programs::TargetList& targets;
+  const Settings& settings;
+  const std::vector<Again>& assuming;
+  cluster::Job* job;
+  programs::Targets* for_page;
+  const Clock::time_point begin = Clock::now(), start = begin - targets.took;
+  const task::Deadline end = task::deadline_of(settings.how.budget.timeout_seconds, start);
+  const std::unique_ptr<jvm::Machine> java = machine_for(targets, settings);
+  std::optional<BuiltInputs> built =
+      settings.has_built_inputs
+          ? std::optional<BuiltInputs>(std::in_place, targets, settings, end, java.get())
+          : std::nullopt;
+  Supply supply{built ? built->stateless() : targets, settings.how.budget.of_run};
+  std::optional<KeptByCalls> by_calls{};
+  std::set<std::size_t> broken{};
+  std::vector<CheckedMethod> checked{};
+  std::vector<report::FoundInvariants> invariants{};
+  std::set<report::TrustedFact> trusted{};
+  std::vector<std::string> built_claims{};
+
+  void walk_first() { broken = by_calls.emplace(targets, settings, end, java.get()).walk_first(); }
+  void search() {
+    checked = in_rounds(supply, settings, {java.get(), job, broken}, assuming, invariants);
+    if (for_page != nullptr && !supply.has_failed()) *for_page = shown_on_page(supply, checked, end);
+  }
+  void find_idle_loops() { add_idle_loops(supply, settings, end, java.get(), checked); }
+  void walk_last() { by_calls.value().add_walks(checked); }
+  void label() { label_classes(supply, settings, start, java.get(), checked); }
+  void scan_suspects() { add_reached(supply, settings, checked); }
+  void check_lambdas() { trusted = judge_functions(supply, settings, start, checked); }
+  void search_states() { add_built_states(supply, settings, end, java.get(), checked); }
+  void search_kept_states() { built_claims = by_calls.value().add_states(checked); }
+  void give_paths() {
+    for (std::size_t at = 0; supply.list().is_project() && at < checked.size(); ++at)
+      relocate(*supply.list().project, supply.outlines().methods[at], checked[at].table);
+  }
+  void check_built() { checked.append_range(built.value().check() | std::views::as_rvalue); }
+
+  CheckFindings findings() {
+    CheckFindings f = audited(std::move(checked), settings, supply, targets, built);
+    f.invariants = std::move(invariants);
+    f.built_claims = std::move(built_claims);
+    add_grounds(f, supply, targets, settings, trusted, built);
+    finish(f, targets, settings, begin);
+    return f;
+  }
+};
+
+struct Step {
+  enum class For : std::uint8_t { all, java, java_with_keeps, built_inputs };
+  void (Run::*take)();
+  For only;
+
+  [[nodiscard]] bool applies_to(const Run& run) const {
+    switch (only) {
+      case For::all: return true;
+      case For::java: return run.targets.java != nullptr;
+      case For::java_with_keeps: return run.targets.project && run.targets.project->wanted().keeps;
+      case For::built_inputs: return run.built.has_value();
+    }
+    std::unreachable();
+  }
+};
+
+constexpr auto kSteps = std::to_array<Step>({
+    {&Run::walk_first, Step::For::java_with_keeps},
+    {&Run::search, Step::For::all},
+    {&Run::find_idle_loops, Step::For::java},
+    {&Run::walk_last, Step::For::java_with_keeps},
+    {&Run::label, Step::For::java},
+    {&Run::scan_suspects, Step::For::java},
+    {&Run::check_lambdas, Step::For::java},
+    {&Run::search_states, Step::For::java},
+    {&Run::search_kept_states, Step::For::java_with_keeps},
+    {&Run::give_paths, Step::For::java},
+    {&Run::check_built, Step::For::built_inputs},
+});
+
 }  // namespace
 
 Result<report::CheckFindings, std::string> judged(const programs::TargetList& targets,
                                                   const Settings& settings,
                                                   const std::vector<Again>& assuming,
                                                   cluster::Job* job, programs::Targets* for_page) {
-  const Clock::time_point begin = Clock::now();
-  const Clock::time_point start = begin - targets.took;
-  const task::Deadline end = task::deadline_of(settings.how.budget.timeout_seconds, start);
-  const std::unique_ptr<jvm::Machine> java = machine_for(targets, settings);
-  std::optional<BuiltInputs> built;
-  if (settings.has_built_inputs) built.emplace(targets, settings, end, java.get());
-  Supply supply(built ? built->stateless() : targets, settings.how.budget.of_run);
-  std::vector<report::FoundInvariants> invariants;
-  std::vector<CheckedMethod> checked =
-      in_rounds(supply, settings, {java.get(), job}, assuming, invariants);
-  if (std::string wrong = supply.error(); !wrong.empty()) return Failure{std::move(wrong)};
-  if (for_page != nullptr) *for_page = shown_on_page(supply, checked, end);
-  std::set<report::TrustedFact> trusted;
-  if (targets.java) {
-    add_idle_loops(supply, settings, end, java.get(), checked);
-    label_classes(supply, settings, start, java.get(), checked);
-    add_reached(supply, settings, checked);
-    trusted = judge_functions(supply, settings, start, checked);
-    add_built_states(supply, settings, end, java.get(), checked);
-    for (std::size_t at = 0; supply.list().is_project() && at < checked.size(); ++at)
-      relocate(*supply.list().project, supply.outlines().methods[at], checked[at].table);
+  Run run{targets, settings, assuming, job, for_page};
+  for (const Step& step : kSteps) {
+    if (step.applies_to(run)) (run.*step.take)();
+    if (step.take == &Run::search && run.supply.has_failed()) return Failure{run.supply.error()};
   }
-  if (built) std::ranges::move(built->check(), std::back_inserter(checked));
-  CheckFindings f = audited(std::move(checked), settings, supply, targets, built);
-  f.invariants = std::move(invariants);
-  add_grounds(f, supply, targets, settings, trusted, built);
-  finish(f, targets, settings, begin);
-  return f;
+  return run.findings();
 }
 
 }  // namespace heapsum::check

@@ -32,6 +32,7 @@
 #include "obligations.hpp"
 #include "stack.hpp"
 #include "values.hpp"
+#include "method.hpp"
 
 namespace heapsum::check {
 

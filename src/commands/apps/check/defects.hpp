@@ -12,7 +12,7 @@
 
 #include "keeping/kept_paths.hpp"
 #include "ledger.hpp"
-#include "method.hpp"
+#include "attempt/request.hpp"
 
 namespace heapsum::check {
 

@@ -64,9 +64,9 @@ class Makers {
       };
       std::vector<Defect*> others;
       for (Defect* d : defects_of(t, findings))
-        if (!d->kept.breakage && (settings_.calls || d->kept.needs_inner_fields))
+        if (!d->kept.breakage && d->made_by.empty() && (settings_.calls || d->kept.needs_inner_fields))
           others.push_back(d);
-        else if (d->kept.breakage && d->kept.implied.empty() &&
+        else if (d->kept.breakage && d->made_by.empty() && d->kept.implied.empty() &&
                  is_about_receiver(d->scenario.kept.front()))
           add({d}, {d->scenario.kept.front()});
       if (!others.empty()) add(std::move(others), {});
@@ -195,6 +195,7 @@ void label_all(const programs::Targets& targets, const programs::Project* projec
   };
   const blame::Labeller labeller(classes, source, targets.methods.front().encoding);
   for (Defect& d : findings.defects) {
+    if (d.label == Label::bug && !d.made_by.empty()) continue;
     if (d.kept.breakage) {
       d.label = Label::bug;
       d.label_reason = "the input is valid";

@@ -21,6 +21,7 @@
 #include <heapsum/unfold/plan.hpp>
 
 #include <heapsum/blame/cause.hpp>
+#include "bounds/beyond_bounds.hpp"
 #include "defects.hpp"
 #include "java/failures.hpp"
 #include "java/second_opinion.hpp"
@@ -203,9 +204,18 @@ class MethodRun {
     m.has_other_passes = task_.unfolded && !task_.unfolded->plan->other_passes.empty();
     m.vacuous =
         (ledger_.is_vacuous() || is_all_dropped(result)) && result.stop == explore::Stop::finished;
+    checked_.lacks_valid_input =
+        syntax::keeps_invariants(program_) && (m.vacuous || !kept_.has_valid_input(result));
+    m.vacuous &= !beyond_.has_valid_input;
     if (m.vacuous)
       searched_.gaps.push_back({Gap::Kind::unexplored, "no input satisfies what it assumes"});
-    kept_.amend(desk_, result, searched_.gaps);
+    kept_.amend(desk_, searched_.gaps);
+    // Any proof holds of an invariant that no input satisfies.
+    if (checked_.lacks_valid_input && !m.vacuous)
+      searched_.gaps.push_back(
+          beyond_.has_valid_input
+              ? Gap{Gap::Kind::limit, "the valid inputs that are known lie beyond the bounds"}
+              : Gap{Gap::Kind::missing_input, "no input was found that satisfies the invariant"});
     if (ledger_.failures().empty() && result.stop == explore::Stop::finished)
       m.uncovered = kept_.uncovered(desk_);
     if (places_->java() != nullptr && java_.hunt == nullptr && m.complete > 0 &&
@@ -333,12 +343,6 @@ class MethodRun {
 };
 
 }  // namespace
-
-task::BoundKinds CheckedMethod::left_out_by() const {
-  const std::set<Gap::Kind> gaps = table.open().gaps;
-  return {gaps.contains(Gap::Kind::heaps), gaps.contains(Gap::Kind::rounds),
-          gaps.contains(Gap::Kind::arrays)};
-}
 
 CheckedMethod check_method(const task::Task& task, const Java& java, const Beyond& beyond,
                            task::Reporter& reporter) {

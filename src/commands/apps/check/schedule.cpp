@@ -2,6 +2,7 @@
 #include "schedule.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include <fmt/format.h>
@@ -31,7 +32,8 @@ using Inherited = verdict::Table::Inherited;
 
 constexpr Work kBriefInAll = 5 * task::kBriefWork;  // of all methods
 constexpr Work kWorkAtOnce = task::kWorkOfSetup + 5'000, kAtOnceInAll = task::kBriefWork / 5;
-constexpr Work kTimesForKeeps = 10;
+constexpr Work kForKeepsInAll = 10 * task::kBriefWork;
+constexpr double kUsualTimeout = 60;
 constexpr int kPartForLowBounds = 10;  // of the time and the work of a method
 
 class Checker {
@@ -48,6 +50,7 @@ class Checker {
         attempts_(targets, settings, {means.java, end_}, reporter_),
         shared_(attempts_, targets, settings, means.job),
         scheduler_(settings.how.budget, end_, shared_.workers()),
+        broken_(std::move(means.broken)),
         checked_(targets.size()),
         carried_(targets.size()) {}
 
@@ -64,7 +67,8 @@ class Checker {
     scheduler_.in_shares(slow, turns(&Checker::try_in_share));
     if (is_java() && settings_.raised.arrays && !settings_.how.limits.max_string_length)
       cover_literals();
-    if (is_patient() || is_java() || settings_.raises_for_keeps) raise_bounds(Until::defect);
+    if (is_patient() || (broken_.empty() && (is_java() || settings_.raises_for_keeps)))
+      raise_bounds(Until::defect);
     if (is_patient()) raise_bounds(Until::end);
     for (std::size_t at = 0; at < checked_.size(); ++at)
       if (auto& opinion = carried_[at].opinion; opinion && !checked_[at].has_defect())
@@ -119,6 +123,13 @@ class Checker {
 
   /// Calls make every property of the method fail that a brief attempt leaves open, so the solver need not go on.
   bool is_decided_by_calls(std::size_t at) {
+    if (broken_.contains(at) && !is_patient()) {
+      checked_[at] = shared_.attempt(at, settings_.how, end_, {.most = task::kBriefWork / 5});
+      if (checked_[at].is_stopped())
+        checked_[at].table.give_up("calls break the invariant, so it was explored only briefly");
+      reporter_.ended();
+      return true;
+    }
     if (!may_be_decided_by_calls(targets_, at, settings_) || !pass::kEarlyStop.runs()) return false;
     CheckedMethod m = shared_.attempt(at, settings_.how, end_, {.most = task::kBriefWork / 5});
     if (!m.is_stopped() || m.table.has_open_beside(failures_by_calls(targets_, at, settings_)))
@@ -262,21 +273,13 @@ class Checker {
   /// Higher bounds may decide it, or show more of its defects.
   [[nodiscard]] bool is_open(const CheckedMethod& m) const {
     if (m.is_stopped() || !m.left_out_by().any()) return false;
-    if (apart_from_refusals(m) == Verdict::within_bounds && settings_.raised.any()) return true;
+    if (apart_from_refusals(settings_, m.table) == Verdict::within_bounds && settings_.raised.any()) return true;
     return is_patient() ||
-           (apart_from_refusals(m) == Verdict::inconclusive && m.table.unconfirmed().empty());
-  }
-
-  /// A throw that --keeps excuses decides nothing.
-  [[nodiscard]] Verdict apart_from_refusals(const CheckedMethod& m) const {
-    if (!settings_.excuses_refusals || !m.has_defect()) return m.table.verdict();
-    verdict::Table excused = m.table;
-    excuse_refusals(excused.defects());
-    return excused.gate();
+           (apart_from_refusals(settings_, m.table) == Verdict::inconclusive && m.table.unconfirmed().empty());
   }
 
   [[nodiscard]] bool is_violated(const CheckedMethod& m) const {
-    return m.has_defect() && apart_from_refusals(m) == Verdict::violation;
+    return m.has_defect() && apart_from_refusals(settings_, m.table) == Verdict::violation;
   }
 
   /// Uses the time and the work that all methods have left, so that none is the worse for it. A defect within low bounds must
@@ -291,7 +294,7 @@ class Checker {
       task::Rung given{turn.applied_to(settings_.how), turn.deadline};
       if (!is_patient() || until == Until::end)
         given.most = std::min(task::kBriefWork, kBriefInAll / open.size());
-      if (settings_.raises_for_keeps) *given.most *= kTimesForKeeps;
+      if (settings_.raises_for_keeps) given.most = work_for_keeps() / open.size();
       CheckedMethod& m = checked_[turn.task];
       const Work before = m.work;
       CheckedMethod far = climbed(turn.task, std::move(given), until);
@@ -304,6 +307,13 @@ class Checker {
       // Only the rung that is kept counts, so that work remains for looking beyond defects.
       return Usage{m.work - std::min(m.work, before)};
     });
+  }
+
+  /// A larger limit than the usual one gives the rising bounds more.
+  [[nodiscard]] Work work_for_keeps() const {
+    const task::Budget& given = settings_.how.budget;
+    const auto times = static_cast<Work>(std::ceil(given.timeout_seconds / kUsualTimeout));
+    return std::max(kForKeepsInAll * std::max<Work>(times, 1), given.max_work.value_or(0));
   }
 
   /// Tries strings that are as long as the literals of the code. Only a verdict replaces the result within the given bounds.
@@ -397,6 +407,7 @@ class Checker {
   Attempts attempts_;
   SharedAttempts shared_;
   task::Scheduler scheduler_;
+  const std::set<std::size_t> broken_;
   std::vector<CheckedMethod> checked_;
   std::vector<Carried> carried_;
 };
@@ -404,7 +415,7 @@ class Checker {
 }  // namespace
 
 std::vector<CheckedMethod> check_all(Supply& targets, const Settings& settings, Means means) {
-  return Checker(targets, settings, means).all();
+  return Checker(targets, settings, std::move(means)).all();
 }
 
 }  // namespace heapsum::check

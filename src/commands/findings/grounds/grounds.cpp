@@ -58,7 +58,7 @@ Statements trusted_facts(const CheckFindings& findings) {
   if (std::ranges::none_of(findings.methods, claims_safety) ||
       (!grounds.is_java && grounds.trusted.empty() && grounds.unchecked.empty()))
     return {};
-  const auto ends = [](const MethodCheck& m) { return m.induction && m.induction->is_on_trees; };
+  const auto ends = [](const MethodCheck& m) { return m.induction && m.induction->is_any_size; };
   Statements all{{},
                  {std::ranges::any_of(findings.methods, ends)
                       ? "Termination is proved only where a method says so."

@@ -74,16 +74,16 @@ json json_of(const Induction& i) {
   for (const Induction::Recursion& r : i.recursions) {
     result["recursions"].push_back(
         {{"method", r.method}, {"invariants", r.invariants}, {"measure", r.measure}});
-    if (i.is_on_trees) result["recursions"].back()["afterwards"] = r.afterwards;
+    if (i.is_any_size) result["recursions"].back()["afterwards"] = r.afterwards;
   }
-  if (i.is_on_trees) result["on_trees"] = {{"trusted", json::array()}};
+  if (i.is_any_size) result["on_trees"] = {{"trusted", json::array()}};
   for (const auto& [name, sentence] : i.trusted)
     result["on_trees"]["trusted"].push_back({{"name", name}, {"sentence", sentence}});
   if (!i.other_passes.empty()) {
     result["on_trees"]["passes"] = i.passes;
     result["on_trees"]["other_passes"] = i.other_passes;
   }
-  if (!i.open_on_trees.empty()) result["open_on_trees"] = i.open_on_trees;
+  if (!i.why_not_any_size.empty()) result["open_on_trees"] = i.why_not_any_size;
   if (!i.why_not.empty()) result["because"] = i.why_not;
   return result;
 }
@@ -105,6 +105,12 @@ json json_of(const FoundInvariants& i) {
           {"reasons", i.reasons}};
 }
 
+json json_of(const Extent& extent) {
+  json result = {{"holds", word(extent.kind)}};
+  if (!extent.bounds.empty()) result["bounds"] = extent.bounds;
+  return result;
+}
+
 json json_of(const MethodCheck& m) {
   json result = {{"entry", m.entry},
                  {"verdict", word(m.verdict)},
@@ -115,6 +121,9 @@ json json_of(const MethodCheck& m) {
   if (m.induction) result["induction"] = json_of(*m.induction);
   if (const std::string text = covered_inputs(m); !text.empty()) result["covered"] = text;
   if (!m.uncovered.empty() && m.gate() != Verdict::safe) result["uncovered"] = m.uncovered;
+  if (m.extents)
+    result["extents"] = {{"invariant", json_of(m.extents->invariant)},
+                         {"failures", json_of(m.extents->failures)}};
   if (m.proof) result["proof"] = json_of(*m.proof);
   if (m.states) result["state_search"] = to_json(*m.states);
   if (m.lists_unreached())
@@ -143,6 +152,7 @@ void write_json(const CheckFindings& f, std::ostream& out) {
     if (fact.predicate == "invariant") all["kept"][fact.of].push_back(fact.condition);
   for (const FoundInvariants& i : f.invariants) all["invariants"].push_back(json_of(i));
   for (const MethodCheck& m : f.methods) all["methods"].push_back(json_of(m));
+  if (!f.built_claims.empty()) all["built_states"] = f.built_claims;
   for (const Property& p : f.properties)
     all["properties"].push_back(
         {{"kind", p.kind == OutcomeKind::cut ? "endless loop" : word(p.kind)},

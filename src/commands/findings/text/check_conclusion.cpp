@@ -11,6 +11,7 @@
 
 #include <heapsum/report/text/text_layout.hpp>
 #include "built_text.hpp"
+#include "extents_text.hpp"
 #include "grounds/grounds.hpp"
 #include "kept_text.hpp"
 #include "similar_reasons.hpp"
@@ -26,6 +27,8 @@ class CheckConclusion {
   Statements statements() && {
     if (style_.verbose) all_ = proved_facts(f_.grounds);
     for (const FoundInvariants& i : f_.invariants) found(i);
+    for (const std::string& checker : f_.found_checkers)
+      say("", "The invariant is {}; --assume-method names another.", checker);
     methods();
     if (is_by_class_) {
       all_.append_range(built_classes(f_));
@@ -33,6 +36,7 @@ class CheckConclusion {
     } else {
       all_.append_range(trusted_facts(f_));
       if (style_.verbose) each_property();
+      all_.append_range(table_of_extents(f_));
       properties();
       hint();
     }
@@ -160,11 +164,21 @@ class CheckConclusion {
     for (const MethodCheck& m : f_.methods) widest = std::max(widest, columns(m.entry));
     for (const MethodCheck& m : f_.methods) {
       if (is_by_class_ && (is_built(m) || m.verdict <= Verdict::within_bounds)) continue;
-      const std::string verdict = m.vacuous ? "vacuous" : word(m.verdict);
       say("", "{}  {}  {}", padded(m.entry, widest),
-          m.vacuous ? ink_.warning(padded(verdict, 12)) : padded_verdict(m.verdict), looked_at(m));
+          m.vacuous ? ink_.warning(padded("vacuous", 12)) : padded_verdict(shown_verdict(m)), looked_at(m));
       details(m);
     }
+  }
+
+  /// With --keeps, a refusal is the caller's fault.
+  [[nodiscard]] Verdict shown_verdict(const MethodCheck& m) const {
+    const auto is_other_defect = [&](const Defect& d) {
+      return d.entry == m.entry && d.kept.refusal.empty();
+    };
+    const bool only_refuses = m.extents && m.extents->invariant.kind != Extent::Kind::broken &&
+                              m.extents->failures.kind != Extent::Kind::broken &&
+                              std::ranges::none_of(f_.defects, is_other_defect);
+    return only_refuses ? m.gate() : m.verdict;
   }
 
   void details(const MethodCheck& m) {
@@ -174,13 +188,13 @@ class CheckConclusion {
       item('-', m.uncovered);
     for (const std::string& reason : reasons) item('-', reason);
     if (m.states) states(*m.states, reasons);
-    if (m.induction && !m.induction->open_on_trees.empty() && gate != Verdict::violation &&
+    if (m.induction && !m.induction->why_not_any_size.empty() && gate != Verdict::violation &&
         gate != Verdict::safe && (m.options.keeps_invariants || style_.verbose))
-      item('-', "not proved for every size: " + m.induction->open_on_trees);
-    if (m.induction && m.induction->is_on_trees)
-      proof_on_trees(m, *m.induction);
+      item('-', "not proved for every size: " + m.induction->why_not_any_size);
+    if (m.induction && m.induction->is_any_size)
+      proof_of_any_size(m, *m.induction);
     else if (m.induction)
-      induction(*m.induction, m.verdict);
+      induction(*m.induction, shown_verdict(m));
     if (m.proof && m.verdict == Verdict::inconclusive) not_proved(*m.proof);
     if (const std::string text = covered_inputs(m); !text.empty()) item('+', text);
     if (m.lists_unreached()) unreached(m.unreached);
@@ -244,8 +258,8 @@ class CheckConclusion {
       invariants("", r.invariants);
     }
   }
-  void proof_on_trees(const MethodCheck& m, const Induction& i) {
-    item('+', proved_on_trees(m, i));
+  void proof_of_any_size(const MethodCheck& m, const Induction& i) {
+    item('+', proved_for_any_size(m, i));
     if (!f_.grounds.is_java)
       for (const auto& [name, sentence] : i.trusted)
         item('+', fmt::format("trusted, as {}: {}", name, sentence));

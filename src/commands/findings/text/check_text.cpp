@@ -12,6 +12,7 @@
 #include <heapsum/findings/check.hpp>
 
 #include <algorithm>
+#include <ranges>
 #include <cctype>
 #include <functional>
 #include <sstream>
@@ -43,6 +44,25 @@ bool has_word(const std::string& text, const std::string& word) {
   for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at + 1))
     if ((!is_letter(at) || !is_letter(at - 1)) && !is_letter(at + word.size())) return true;
   return false;
+}
+
+std::string label_of(const Defect& d) {
+  return d.is_warning && !d.kept.refusal.empty() ? "refusal" : word(d.label.value());
+}
+
+/// Returns the first and the last lines of a long structure, and those around the node at which the invariant fails.
+std::vector<std::string> abridged(const std::vector<std::string>& lines) {
+  constexpr std::ptrdiff_t kFew = 30, kAround = 4;
+  if (std::ssize(lines) <= kFew) return lines;
+  const auto is_marked = [](const std::string& line) { return line.ends_with("<- fails here"); };
+  const std::ptrdiff_t marked = std::ranges::find_if(lines, is_marked) - lines.begin();
+  std::vector<std::string> all;
+  for (const auto& [n, line] : std::views::enumerate(lines))
+    if (std::min({n, std::abs(n - marked), std::ssize(lines) - n}) <= kAround)
+      all.push_back(line);
+    else if (all.back() != "...")
+      all.emplace_back("...");
+  return all;
 }
 
 class CheckText {
@@ -80,8 +100,10 @@ class CheckText {
     if (d.input && !d.input->java && !has_structure) literal(*d.input);
     if (!d.not_made.empty()) lines("calls", {d.not_made});
     replay(d);
-    if (d.label)
-      lines("label", {word(*d.label) + (d.label_reason.empty() ? "" : ": " + d.label_reason)});
+    if (d.kept.breakage && !d.not_made.empty())
+      lines("cause", {d.label_reason});
+    else if (d.label)
+      lines("label", {label_of(d) + (d.label_reason.empty() ? "" : ": " + d.label_reason)});
     if (!d.refused.empty())
       lines("sandbox", {fmt::format("refused {}", fmt::join(d.refused, ", "))});
     if (style_.trace) trace(d.decisions);
@@ -98,8 +120,8 @@ class CheckText {
     lines("call", {d.call.substr(0, d.call.find(" with ")) +
                    (b.arguments.empty() ? "" : " with " + b.arguments) +
                    (b.after_throw.empty() ? "" : ", which throws " + b.after_throw)});
-    rows("  before", b.before);
-    rows("  after", b.after);
+    rows("  before", style_.verbose ? b.before : abridged(b.before));
+    rows("  after", style_.verbose ? b.after : abridged(b.after));
   }
 
   void rows(const char* label, const std::vector<std::string>& all) {
@@ -162,7 +184,7 @@ class CheckText {
                 d->unconfirmed.empty() == first.unconfirmed.empty());
       });
       fmt::print(out_, "{}{}{}\n", headline(first),
-                 first.label ? fmt::format(" [{}]", word(*first.label)) : "",
+                 first.label ? fmt::format(" [{}]", label_of(first)) : "",
                  alike > 1 ? fmt::format(", and {} more of this kind", alike - 1) : "");
     }
     if (all == 1) out_ << "-v shows the counterexample of this defect.\n\n";

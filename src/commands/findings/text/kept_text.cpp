@@ -41,13 +41,13 @@ std::string covered_inputs(const MethodCheck& m) {
       sizes.empty() ? "" : ", and which have " + sizes);
 }
 
-std::string proved_on_trees(const MethodCheck& m, const Induction& proof) {
+std::string proved_for_any_size(const MethodCheck& m, const Induction& proof) {
   if (proof.shows != Induction::Shows::all)
-    return "some properties are proved for trees of every size";
+    return fmt::format("some properties are proved for {} of every size", proof.structures);
   const std::string kept = proof.other_passes.empty()
                                ? "the invariant"
                                : fmt::format("{}", fmt::join(proof.passes, ", "));
-  return fmt::format("proved for trees of every size: it {}ends, and {}{}",
+  return fmt::format("proved for {} of every size: it {}ends, and {}{}", proof.structures,
                      m.options.keeps_invariants ? fmt::format("keeps {}, ", kept) : "",
                      m.verdict == Verdict::violation ? "fails only as listed" : "cannot fail",
                      proof.is_depth_open

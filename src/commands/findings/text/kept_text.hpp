@@ -18,6 +18,6 @@ std::string failure_sentence(const Breakage& b);
 std::string without_write(const Breakage& b);
 
 /// Returns what the proof for trees of every size shows of the method.
-std::string proved_on_trees(const MethodCheck& m, const Induction& proof);
+std::string proved_for_any_size(const MethodCheck& m, const Induction& proof);
 
 }  // namespace heapsum::report

@@ -121,6 +121,7 @@ Value Evaluator::call(State& s, ExprId at, syntax::MethodId method, std::vector<
     return result->value;
   }
   if (const auto value = by_rule(s, at, method, values)) return *value;
+  if (const auto value = positions_ ? by_role(s, at, method, values) : std::nullopt) return *value;
   if (library_ && !refuse(s, library_->refusal_of_call(method, values), at)) return {};
   if (program_[method].kind == syntax::Method::Kind::abstract) {
     refuse(s, {kTrue, "the abstract method " + shown(method)}, at);
@@ -131,7 +132,7 @@ Value Evaluator::call(State& s, ExprId at, syntax::MethodId method, std::vector<
     result = nested_call(s, method, values);
   else if (!is_recursion(method, values))
     result = activate(s, at, method, std::move(values));
-  else if (may_summarise(method))
+  else if (!positions_ && may_summarise(method))
     result = outermost_call(s, at, method, values);
   if (!result) refuse(s, {kTrue, "a recursion of " + shown(method)}, at);
   return result.value_or(Value{});

@@ -50,6 +50,7 @@ void Evaluator::run(ExitRule rule) {
     s.variables[i + 1] = m_.any(type, m_.objects.inputs(type), 0);
     if (library_) library_->note_parameter(s.variables[i + 1]);
   }
+  if (positions_) positions_->operands = s.variables;
   stack_.push_back(
       {program_.entry, entry.body, program_.has_this() ? s.variables[0].term : kNoTerm});
   run_entry(s);

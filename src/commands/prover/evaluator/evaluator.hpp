@@ -12,6 +12,7 @@
 #include <vector>
 
 #include <heapsum/lower/origin.hpp>
+#include <heapsum/prover/any_size.hpp>
 #include <heapsum/syntax/block_order.hpp>
 #include <heapsum/syntax/liveness.hpp>
 
@@ -22,6 +23,7 @@
 #include "loops/exits.hpp"
 #include "loops/frame.hpp"
 #include "loops/summary.hpp"
+#include "positions/loop_prover.hpp"
 
 namespace heapsum::prover {
 
@@ -56,12 +58,31 @@ struct Evaluation {
   Term returns = kFalse;
 };
 
+/// The state of an evaluation that gives each loop a closed form, and asks the solver on its way.
+struct ByPositions {
+  ByPositions(const SizeTask& given, Memory& m, const Numbers& numbers, Meter& meter)
+      : task(given), shared(m, numbers, meter) {}
+
+  const SizeTask& task;
+  Positions shared;
+  LoopProver loops{shared};
+  std::map<syntax::ExprId, std::vector<std::string>> sentences{};  // by the head of the loop
+  std::map<syntax::ExprId, std::string> obstacles{};
+  std::vector<std::pair<syntax::ExprId, Term>> tests{};  // of asserted invariants, with their path conditions
+  std::vector<Value> operands{};                         // of the entry, by slot
+  std::map<syntax::MethodId, Symbol> signs{};
+  std::optional<std::pair<ColumnId, ColumnId>> sets{};  // their members and their sizes
+  bool is_assuming = false, is_in_loop = false, has_printers = false;
+};
+
 class Evaluator {
  public:
   /// `java` is null for a program without abstract models.
   Evaluator(const syntax::Program& program, const lower::JavaNames* java, Meter& meter,
             EarlyInitialisers& early, Rules rules);
 
+  /// Call it before `run`. The task must outlive the evaluator.
+  ByPositions& use_positions(const SizeTask& task);
   void run(ExitRule rule);
   [[nodiscard]] const Evaluation& result() const { return result_; }
   Terms& terms() { return t_; }
@@ -226,6 +247,15 @@ class Evaluator {
   void step_between_cuts(Step step, const Body& body, Term passed);
   void step_after_iterations(Step step, const Body& body);
 
+  // closed_loops.cpp
+  void closed_loop(State entry, ExprId head, const Body& body);
+  [[nodiscard]] std::string name_of_field(ColumnId column) const;
+  void note_assumed(const State& s, ExprId assumption);
+  void note_test(const State& s, ExprId at);
+  std::optional<Value> by_role(State& s, ExprId at, syntax::MethodId method,
+                               const std::vector<Value>& values);
+  std::optional<Value> on_set(State& s, syntax::MethodId method, const std::vector<Value>& values);
+
   // contracts/clauses.cpp
   std::optional<Value> by_rule(State& s, ExprId at, syntax::MethodId method,
                                const std::vector<Value>& v);
@@ -248,6 +278,7 @@ class Evaluator {
   std::optional<Library> library_;
   InitialiserWatch watch_{m_};
   Quantifiers quantifiers_{m_, std::bind_front(&Evaluator::returns_at, this)};
+  std::optional<ByPositions> positions_;
   Evaluation result_;
 
   Value statics_;

@@ -107,7 +107,8 @@ Value Evaluator::of(State& s, ExprId, const syntax::Not& e) {
   return s.is_dead ? v : Value{t_.no(v.term)};
 }
 
-Value Evaluator::of(State& s, ExprId, const syntax::Equal& e) {
+Value Evaluator::of(State& s, ExprId at, const syntax::Equal& e) {
+  note_test(s, at);
   const Value a = eval(s, e.left), b = eval(s, e.right);
   if (s.is_dead) return {};
   if (!e.on_references) {
@@ -119,7 +120,8 @@ Value Evaluator::of(State& s, ExprId, const syntax::Equal& e) {
   return {t_.both(is_null, m_.objects.is_null(b))};
 }
 
-Value Evaluator::of(State& s, ExprId, const syntax::Compare& e) {
+Value Evaluator::of(State& s, ExprId at, const syntax::Compare& e) {
+  note_test(s, at);
   const Term a = eval(s, e.left).term, b = eval(s, e.right).term;
   if (s.is_dead) return {};
   m_.effects.compared.insert(m_.effects.compared.end(), {a, b});
@@ -162,12 +164,18 @@ Value Evaluator::of(State& s, ExprId at, const syntax::Assert& e) {
 }
 
 Value Evaluator::of(State& s, ExprId at, const syntax::Assume& e) {
-  const bool is_invariant =
-      syntax::keeps_invariants(program_) && std::ranges::count(program_.assumptions, at) > 0;
-  const Term holds = is_invariant ? assumed_invariant(s, e.condition) : eval(s, e.condition).term;
+  const bool is_invariant = std::ranges::contains(program_.assumptions, at);
+  if (positions_ && is_invariant) positions_->is_assuming = true;
+  const Term holds = is_invariant && (positions_ || syntax::keeps_invariants(program_))
+                         ? assumed_invariant(s, e.condition)
+                         : eval(s, e.condition).term;
   if (asserted_ && !s.is_dead && program_.keeping.own_assumptions.contains(at))
     break_invariant(t_.both(m_.paths.reached(s), t_.no(holds)));
   m_.paths.assume(s, holds);
+  if (positions_ && is_invariant) {
+    positions_->is_assuming = false;
+    note_assumed(s, at);
+  }
   return {kTrue};
 }
 

@@ -20,6 +20,7 @@ bool is_failure(const Evaluation::Reached& r) {
 }  // namespace
 
 Term Evaluator::assumed_invariant(State& s, ExprId condition) {
+  if (rules_.invariants == Rules::Invariants::ignored) return kTrue;
   const auto before = std::ssize(result_.obligations);
   const Term holds = eval(s, condition).term;
   const auto failures =
@@ -29,8 +30,9 @@ Term Evaluator::assumed_invariant(State& s, ExprId condition) {
 }
 
 Term Evaluator::asserted_invariant(State& s, ExprId assertion, ExprId condition) {
+  if (rules_.invariants != Rules::Invariants::asserted) return kTrue;
   asserted_ = assertion;
-  if (!s.is_dead && !must_return(program_, assertion, rules_.has_stack || library_))
+  if (!s.is_dead && !positions_ && !must_return(program_, assertion, rules_.has_stack || library_))
     break_invariant(m_.paths.reached(s), "the invariant may not return");
   const std::size_t before = result_.obligations.size();
   const Term holds = eval(s, condition).term;

@@ -139,6 +139,7 @@ void Evaluator::loop(State entry, ExprId head, const Body& body) {
   const Meter::Step step(meter_);
   std::optional<Frame> frame = unroll(entry, head, body);
   if (!frame) return;
+  if (positions_) return closed_loop(std::move(entry), head, body);
   frame->names = program_[stack_.back().method].local_names;
   const Time outer = std::exchange(nest_, nest_ != 0 ? nest_ : frame->time);
   while (true) {

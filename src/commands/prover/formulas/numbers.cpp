@@ -102,6 +102,11 @@ Term Numbers::division(ArithmeticOp op, Type type, Term a, Term b) {
   Term bounds = t_.choice(is_natural, below, t_.between(a, result, kZero));
   if (op == ArithmeticOp::remainder) bounds = t_.both(bounds, t_.less(result, b));
   if (op == ArithmeticOp::remainder) bounds = t_.both(bounds, t_.less(t_.times(b, -1), result));
+  if (op == ArithmeticOp::remainder && knows_small_quotients_) {
+    const Term is_small = t_.both(is_natural, t_.less(a, t_.times(b, 2)));
+    const Term rest = t_.choice(t_.less(a, b), a, t_.minus(a, b));
+    bounds = t_.both(bounds, t_.implies(is_small, t_.equal(result, rest)));
+  }
   t_.add_fact(result, {t_.implies(t_.less(kZero, b), bounds)});
   return result;
 }

@@ -30,6 +30,9 @@ class Numbers {
   /// Returns null unless the node is an operation that stayed uninterpreted.
   [[nodiscard]] const Operation* operation_of(const Node& node) const;
 
+  /// A remainder gets its value where the quotient is 0 or 1, as in a ring buffer.
+  void know_small_quotients() { knows_small_quotients_ = true; }
+
   /// The result means nothing for a divisor of zero.
   Term binary(syntax::ArithmeticOp op, syntax::Type result, Term a, Term b);
   Term unary(syntax::UnaryOp op, syntax::Type from, syntax::Type to, Term a);
@@ -47,6 +50,7 @@ class Numbers {
 
   Terms& t_;
   std::map<Operation, Symbol> symbols_;
+  bool knows_small_quotients_ = false;
 };
 
 }  // namespace heapsum::prover

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "heap.hpp"
 
+#include <algorithm>
 #include <ranges>
 #include <utility>
 
@@ -26,7 +27,47 @@ void Heap::write(Logs& logs, const Cell& cell, Value value) {
 }
 
 void Heap::fill(Logs& logs, ColumnId column, Value object, Content content) {
-  append(logs, column, Fill{object, std::move(content)});
+  cover(logs, column, [this, object, content = std::move(content)](const Cell& cell) {
+    const Term is_object = objects_.same_object(object, cell.object);
+    if (is_object == kFalse) return std::pair(kFalse, Value{});
+    const auto [is_covered, value] = content(cell.index);
+    return std::pair(t_.both(is_object, is_covered), value);
+  });
+}
+
+void Heap::cover(Logs& logs, ColumnId column, Cover content) {
+  append(logs, column, std::move(content));
+}
+
+std::optional<ColumnId> Heap::column_read_by(const Node& node) const {
+  if (node.op != Op::apply) return {};
+  const auto at = std::ranges::find(inputs_, Symbol(static_cast<std::size_t>(node.constant)));
+  if (at == inputs_.end()) return {};
+  return ColumnId(static_cast<std::size_t>(at - inputs_.begin()));
+}
+
+Heap::Changes Heap::changes(ColumnId column, const Logs& before, const Logs& now) const {
+  Changes all;
+  std::map<Log, std::size_t> writes{{log_of(before, column), 0}};
+  const auto visit = [&](this const auto& self, Log log) -> std::size_t {
+    if (const auto known = writes.find(log); known != writes.end()) return known->second;
+    if (log == Log{}) throw GiveUp{"a state does not follow from its predecessor"};
+    const Change& change = changes_[log.index()];
+    std::size_t most = self(change.before);
+    if (const auto* join = std::get_if<Join>(&change.what)) {
+      most = std::max(most, self(join->other));
+    } else if (const auto* w = std::get_if<Write>(&change.what)) {
+      const auto is_same = [&](const Cell& c) { return c.object == w->object && c.index == w->index; };
+      if (std::ranges::none_of(all.cells, is_same)) all.cells.push_back({column, w->object, w->index});
+      all.values.push_back(w->value);
+      ++most;
+    } else {
+      all.has_bulk = true;
+    }
+    return writes[log] = most;
+  };
+  all.most_on_path = visit(log_of(now, column));
+  return all;
 }
 
 void Heap::join(Logs& logs, Term condition, const Logs& other) {
@@ -133,11 +174,8 @@ Value Heap::read_through_writes(Log log, const Cell& cell) {
 Value Heap::read_change(Log log, const Cell& cell) {
   if (log == Log{}) return read_input(cell);
   const Change& change = changes_[log.index()];
-  if (const auto* fill = std::get_if<Fill>(&change.what)) {
-    const Term is_object = objects_.same_object(fill->object, cell.object);
-    if (is_object == kFalse) return read(change.before, cell);
-    const auto [is_covered, value] = fill->content(cell.index);
-    const Term hit = t_.both(is_object, is_covered);
+  if (const auto* content = std::get_if<Cover>(&change.what)) {
+    const auto [hit, value] = (*content)(cell);
     return hit == kTrue ? value : choice(hit, value, read(change.before, cell));
   }
   const Value before = read(change.before, cell);

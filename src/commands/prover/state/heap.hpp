@@ -80,16 +80,34 @@ class Heap {
   /// Returns whether a bulk write covers an index, and its value there.
   using Content = std::function<std::pair<Term, Value>(Term index)>;
 
+  /// The same for a change of many objects.
+  using Cover = std::function<std::pair<Term, Value>(const Cell&)>;
+
+  /// The changes of one column on the way to a state.
+  struct Changes {
+    std::vector<Cell> cells{};  // of the single writes, each once
+    std::vector<Value> values{};
+    std::size_t most_on_path = 0;  // of those writes
+    bool has_bulk = false;
+  };
+
   Heap(Terms& terms, Objects& objects, Meter& meter)
       : t_(terms), objects_(objects), meter_(meter), changes_(1) {}
 
   ColumnId add(Column column);
   [[nodiscard]] const Column& operator[](ColumnId c) const { return columns_[c.index()]; }
 
+  [[nodiscard]] std::size_t columns() const { return columns_.size(); }
+  /// Returns the column if the node is a read of the input.
+  [[nodiscard]] std::optional<ColumnId> column_read_by(const Node& node) const;
+  /// Requires: `now` has come from `before`.
+  [[nodiscard]] Changes changes(ColumnId column, const Logs& before, const Logs& now) const;
+
   /// The object must not be null.
   Value read(const Logs& logs, const Cell& cell);
   void write(Logs& logs, const Cell& cell, Value value);
   void fill(Logs& logs, ColumnId column, Value object, Content content);
+  void cover(Logs& logs, ColumnId column, Cover content);
   /// `logs` is taken where the condition holds.
   void join(Logs& logs, Term condition, const Logs& other);
   /// Gives the cells of the regions any values for which the active guesses hold, wherever `is_inside` does.
@@ -107,10 +125,6 @@ class Heap {
     Term index;
     Value value;
   };
-  struct Fill {
-    Value object;
-    Content content;
-  };
   struct Join {
     Term condition;
     Log other;
@@ -123,7 +137,7 @@ class Heap {
   };
   struct Change {
     Log before;
-    std::variant<Write, Fill, Join, Forgotten> what;
+    std::variant<Write, Cover, Join, Forgotten> what;
   };
   using Read = std::tuple<Log, ColumnId, Term, Kinds, Term, Cell::Declared>;
 

@@ -45,6 +45,12 @@ ColumnId Memory::column(FieldId field) {
   return fields_[field] = heap.add(std::move(made));
 }
 
+std::optional<FieldId> Memory::field_of(ColumnId column) const {
+  for (const auto& [field, its_column] : fields_)
+    if (its_column == column) return field;
+  return {};
+}
+
 ColumnId Memory::elements(Type element) {
   const auto [at, is_new] =
       elements_.try_emplace(element.is_reference() ? Type::Kind::object : element.kind);

@@ -67,6 +67,7 @@ class Memory {
   [[nodiscard]] FieldId field(syntax::ClassId of, syntax::FieldSlot slot) const;
   ColumnId column(FieldId field);
   ColumnId elements(syntax::Type element);
+  [[nodiscard]] std::optional<FieldId> field_of(ColumnId column) const;
 
   /// Returns any value of the type that exists at this time.
   Value any(syntax::Type type, Kinds kinds, Time time);

@@ -90,6 +90,14 @@ Kinds Objects::subtypes(ClassId of) {
   return at->second = kinds(std::move(all));
 }
 
+Kinds Objects::every_kind() {
+  std::vector<Kind> all;
+  for (std::size_t i = 0; i < program_.classes.size(); ++i)
+    for (const Source source : {Source::input, Source::allocated})
+      all.push_back({ClassId(i), source});
+  return kinds(std::move(all));
+}
+
 /// :never-as restricts only the reference that has an object first. Any other may be an alias of that one.
 Kinds Objects::inputs(syntax::Type type) {
   if (type.kind != syntax::Type::Kind::object) return {};

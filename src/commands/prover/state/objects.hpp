@@ -55,6 +55,7 @@ class Objects {
   Kinds recast(Kinds set, Source from, Source to);
   /// Returns all kinds of the class and of its subtypes.
   Kinds subtypes(syntax::ClassId of);
+  Kinds every_kind();
   /// Returns what an input of the type may be.
   Kinds inputs(syntax::Type type);
 

@@ -18,6 +18,7 @@
 #include <heapsum/base/files.hpp>
 #include <heapsum/base/text_file.hpp>
 #include <heapsum/jvm/time_limits.hpp>
+#include <heapsum/projects/checker.hpp>
 #include <heapsum/report/writers.hpp>
 
 #include <heapsum/cli/budget/run_budget.hpp>
@@ -149,6 +150,16 @@ check::Settings settings_within(const RunBudget& budget, const options::Check& o
   return how;
 }
 
+int find_checkers(options::Check& options) {
+  if (!options.what.keeps || !options.what.assumed.empty()) return kDone;
+  auto found = programs::found_checkers(options.what, options.of_class,
+                                        options.how.how.budget.timeout_seconds);
+  if (!found) return complain(found.error(), kBadInput);
+  options.what.assumed = std::move(found).value();
+  options.how.has_found_checkers = true;
+  return kDone;
+}
+
 int resolve_names(programs::TargetList& list, const options::Check& options) {
   const check::Complaints wrong = check::complaints(list, options.what, options.how);
   if (!wrong.of_program.empty()) return complain(wrong.of_program, kBadInput);
@@ -177,7 +188,9 @@ Result<Checked, std::string> check_list(const programs::TargetList& list,
   auto found = check::judged(list, how, assumptions_for(list, options, how), run.job,
                              has_page ? &on_page : nullptr);
   if (!found) return Failure{found.error()};
-  return Checked{std::move(found).value(), std::move(on_page)};
+  Checked all{std::move(found).value(), std::move(on_page)};
+  if (how.has_found_checkers) all.findings.found_checkers = options.what.assumed;
+  return all;
 }
 
 namespace {
@@ -292,7 +305,7 @@ bool breaks_separation(const CheckFindings& found, options::Check options,
 }
 
 /// Once.
-int checked(const options::Check& options, cluster::Job* job) {
+int checked(options::Check options, cluster::Job* job) {
   if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
   const options::Labels& labels = options.labels;
   const auto known =
@@ -300,6 +313,7 @@ int checked(const options::Check& options, cluster::Job* job) {
   if (!known) return complain(known.error(), kBadInput);
   RunBudget budget(options.how.how.budget, job);
   if (options.checks_laws) return laws_checked(options, known.value(), budget, job);
+  if (const int wrong = find_checkers(options); wrong != kDone) return wrong;
   auto read = programs::list_targets(options.what, options.of_class,
                                      options.how.how.budget.timeout_seconds);
   if (!read) return complain(read.error(), kBadInput);

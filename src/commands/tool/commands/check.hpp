@@ -25,6 +25,8 @@ LastReports last_reports(const options::Check& options, const AbruptEnd& end);
 std::string unfit_program(const options::Check& options);
 /// Opens the files of the reports, in their order.
 Result<std::vector<OutputPtr>, std::string> open_outputs(const options::Check& options);
+/// With --keeps and no --assume-method, assumes the checkers of the program. Returns the exit code of an error, or 0.
+int find_checkers(options::Check& options);
 /// Prints what is wrong with the names in the options. Returns the exit code of an error, or 0.
 int resolve_names(programs::TargetList& list, const options::Check& options);
 

@@ -41,6 +41,7 @@ final class Replay {
   private static final int RESULT = 256, OUTER = 257;
   private final List<String[]> kept = new ArrayList<>();
   private final Keys keys = new Keys(this::isStub);
+  private boolean skipsCall;
   private Object result;
   private Throwable exception;
 
@@ -178,6 +179,7 @@ final class Replay {
         case "static": statics.add(line); break;
         case "argument": arguments.add(line[1]); break;
         case "kept": kept.add(line); break;
+        case "skip": skipsCall = true; break;
         default: break;
       }
     for (Made m : made.values())
@@ -427,7 +429,7 @@ final class Replay {
     try {
       result = null;
       try {
-        result = invoke(method, receiver, values);
+        if (!skipsCall) result = invoke(method, receiver, values);
       } finally {
         for (String[] invariant : kept) assertKept(invariant, receiver, values);
       }

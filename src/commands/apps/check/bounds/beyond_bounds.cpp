@@ -57,12 +57,22 @@ void leave_time_for_induction(const syntax::Program& program, explore::Budget& b
   if (left.count() > 0) *budget.deadline -= left / kPart;
 }
 
-BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds, Effort effort) {
+BeyondBounds beyond_bounds(const task::Task& task, InductionWish wish, Effort effort) {
   const syntax::Program& program = task.program();
-  const prover::Rules rules{rounds, static_cast<bool>(java_of(task.target)),
+  prover::Rules rules{wish.rounds, static_cast<bool>(java_of(task.target)),
                             task.target.contracts.primitives};
   const ProofWork work = work_of_induction(task, effort);
-  const prover::Proof proof = prover::prove_properties(program, rules, work.limits());
+  prover::Proof proof{.why_not = ""};
+  if (wish.keeps_by_effects) {
+    // Many such methods cannot fail on any input, and the invariant may be beyond the prover.
+    rules.invariants = prover::Rules::Invariants::ignored;
+    proof = prover::prove_properties(program, rules, work.limits());
+    rules.invariants = prover::Rules::Invariants::only_assumed;
+  }
+  if (!proof.is_complete())
+    if (prover::Proof other = prover::prove_properties(program, rules, work.limits());
+        !other.why_not || proof.why_not)
+      proof = std::move(other);
   BeyondBounds result = nothing(proof.why_not.value_or(""));
   result.limit = work.reached_by(proof);
   if (proof.why_not) return result;

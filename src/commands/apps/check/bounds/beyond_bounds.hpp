@@ -10,18 +10,10 @@
 #include <heapsum/task/task.hpp>
 #include <heapsum/verdict/evidence.hpp>
 
+#include "attempt/checked_method.hpp"
 #include "proof_work.hpp"
 
 namespace heapsum::check {
-
-struct BeyondBounds {
-  std::set<Site>
-      open{};  // where a run may still fail, of all that may; where nothing is shown, none
-  report::Induction report{};
-  bool may_overflow = false;  // the stack of Java
-  ProofLimit limit = ProofLimit::none;
-  std::optional<verdict::Proved> on_trees{};  // keeping/on_trees.hpp; none: it was not tried
-};
 
 /// Where the program has a loop or a recursion, a part of the time is for induction.
 void leave_time_for_induction(const syntax::Program& program, explore::Budget& budget);
@@ -29,7 +21,12 @@ void leave_time_for_induction(const syntax::Program& program, explore::Budget& b
 /// A brief try of induction or of free lengths has this part of the work.
 inline constexpr std::uint64_t kPartForBriefInduction = 10;
 
+struct InductionWish {
+  std::uint32_t rounds = 0;
+  bool keeps_by_effects = false;  // the method is known to keep the invariants of --keeps
+};
+
 /// What is shown whatever the bounds are.
-BeyondBounds beyond_bounds(const task::Task& task, std::uint32_t rounds, Effort effort);
+BeyondBounds beyond_bounds(const task::Task& task, InductionWish wish, Effort effort);
 
 }  // namespace heapsum::check

@@ -7,10 +7,9 @@
 
 #include <heapsum/prover/prove.hpp>
 
-namespace heapsum::check {
+#include "attempt/checked_method.hpp"
 
-/// The limit on work that has ended a proof.
-enum class ProofLimit : std::uint8_t { none, own, max_work };
+namespace heapsum::check {
 
 /// A brief try has a small part of the work.
 enum class Effort : std::uint8_t { brief, full };

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "method.hpp"
+#include "attempt/checked_method.hpp"
 #include "targets/supply.hpp"
 
 namespace heapsum::check {

@@ -8,7 +8,7 @@
 
 #include <heapsum/apps/check/check.hpp>
 
-#include "method.hpp"
+#include "attempt/checked_method.hpp"
 #include "targets/supply.hpp"
 
 namespace heapsum::check {

@@ -10,7 +10,7 @@
 #include <heapsum/projects/project.hpp>
 #include <heapsum/projects/target_list.hpp>
 
-#include "../method.hpp"
+#include "attempt/checked_method.hpp"
 
 namespace heapsum::check {
 

@@ -5,7 +5,7 @@
 #include <heapsum/apps/check/brief_scans.hpp>
 #include <heapsum/apps/check/check.hpp>
 
-#include "method.hpp"
+#include "attempt/checked_method.hpp"
 #include "targets/supply.hpp"
 
 namespace heapsum::check {

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include <heapsum/apps/check/sites.hpp>
+#include <heapsum/java/resolve.hpp>
 #include <heapsum/jvm/thrown.hpp>
 #include <heapsum/naming/named_places.hpp>
 #include <heapsum/projects/targets.hpp>
@@ -14,6 +15,7 @@
 #include <heapsum/task/clauses.hpp>
 
 #include "keeping/ownership/ownership.hpp"
+#include "method.hpp"
 
 namespace heapsum::check {
 
@@ -49,7 +51,7 @@ class Opinion {
       const java::Scenario scenario = task::scenario_of(*places_.java(), sample);
       const jvm::Ending end = java_.machine->run(scenario, names_, kForSample, java_.patience);
       if (end.kind != End::returned && end.kind != End::threw && end.kind != End::impossible) break;
-      if (end.kind != End::threw || !jvm::is_own_ending(end)) continue;
+      if (end.kind != End::threw || !jvm::is_own_ending(end) || !is_valid_on_jvm(scenario)) continue;
       if (sample.outcome && is_error(sample.outcome->kind)) {
         if (auto d = of_both(sample, reporter)) return d;
       } else if (is_defect(sample, end)) {
@@ -60,6 +62,13 @@ class Opinion {
   }
 
  private:
+  /// A sample satisfies the invariants with the machine's identity hash codes, and a JVM has others.
+  [[nodiscard]] bool is_valid_on_jvm(const java::Scenario& scenario) const {
+    const java::Scenario test = java::test_of_input(*places_.java(), scenario);
+    return test.kept.empty() || java_.machine->run(test, names_, kForSample, java_.patience).kind !=
+                                    jvm::Ending::Kind::threw;
+  }
+
   std::optional<report::Defect> of_both(const task::Sample& sample,
                                         task::Reporter& reporter) const {
     task::Task run{task_.target,

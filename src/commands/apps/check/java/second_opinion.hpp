@@ -2,7 +2,7 @@
 // The second opinion on a method: a JVM runs the class files on the inputs of task/samples.hpp.
 #pragma once
 
-#include "../method.hpp"
+#include "attempt/request.hpp"
 
 namespace heapsum::check {
 

@@ -4,18 +4,12 @@
 #include <algorithm>
 #include <ranges>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <heapsum/explore/concrete.hpp>
-#include <heapsum/semantics/invariants.hpp>
-#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/syntax/reach.hpp>
 
 #include "../labels/endless.hpp"
-#include "failing_test.hpp"
-#include "structure.hpp"
+#include "breakage_watch.hpp"
 
 namespace heapsum::check {
 namespace {
@@ -29,155 +23,23 @@ using syntax::ExprId;
 /// An endless invariant is watched for so many steps from its start.
 constexpr std::uint64_t kStepsOfEndless = 30'000;
 
-class BreakageWatch {
- public:
-  BreakageWatch(report::NamedPlaces& places, ExprId assertion)
-      : places_(places), program_(places.program()), assertion_(assertion) {}
-
-  void see(const guard::Terms& terms, const Config& c) {
-    const auto* eval = std::get_if<semantics::Eval>(&c.control);
-    if (eval != nullptr && eval->expr == call_) begin_method(terms, c);
-    if (eval != nullptr && eval->expr == assertion_) begin_invariant(terms, c);
-    if (is_in_invariant_) {
-      tests_.see(c);
-      if (eval != nullptr && eval->expr == endless_at_) endless_on_ = tests_.node_at(c, eval->expr);
-    } else if (is_in_method_) {
-      note_write(c);
+/// The state is one of the wrapper, which has the entry's parameters, and then its result.
+void begin_assertion(const syntax::Program& program, const syntax::Invoke& call,
+                     const guard::Terms& terms, const Config& c, BreakageWatch& watch) {
+  BreakageWatch::Roots roots = watch.operands_in(c, program.entry);
+  Location subject;
+  for (const ExprId e :
+       syntax::subexpressions(program, call.of_class ? call.arguments[0] : call.object))
+    if (const auto* variable = std::get_if<syntax::Variable>(&program[e].node)) {
+      subject = object_in(c.env[variable->slot]);
+      if (variable->slot.index() > program[program.entry].parameters.size())
+        roots.emplace_back("result", c.env[variable->slot]);
     }
-  }
-
-  void expect_endless(ExprId at) { endless_at_ = at; }
-
-  Breakage take() && {
-    const FailingTest test = endless_at_
-                                 ? FailingTest{*endless_at_, endless_on_}
-                                 : tests_.failing().value_or(FailingTest{body_of_invariant()});
-    found_.test = places_[test.at];
-    if (test.result) found_.result = *test.result ? "is true" : "is false";
-    if (const auto& error = tests_.error(); error && !endless_at_) {
-      found_.how = Breakage::How::fails;
-      if (!test.result)
-        found_.result = error->kind == OutcomeKind::invariant
-                            ? "fails"
-                            : fmt::format("ends in a {}", word(error->kind));
-    }
-    if (const syntax::MethodId m = syntax::invariant_call(program_, assertion_).target;
-        syntax::implied_by(program_[m])) {
-      found_.test = places_[program_[m].body];
-      found_.test.text = syntax::meaning_of(program_, m);
-      found_.result = "is broken";
-    }
-    if (endless_at_) found_.how = Breakage::How::never_ends;
-    const Location node = after_.index.contains(test.node) ? test.node : subject_;
-    mark(node);
-    add_writes(node);
-    found_.after = std::move(after_.lines);
-    found_.picture = std::move(after_.picture);
-    return std::move(found_);
-  }
-
- private:
-  struct Write {
-    ExprId at;
-    Location holder, value;
-  };
-
-  [[nodiscard]] ExprId body_of_invariant() const {
-    return program_[syntax::invariant_call(program_, assertion_).target].body;
-  }
-
-  /// The state is one of the wrapper, which has the entry's parameters, and then its result.
-  [[nodiscard]] StructurePrinter::Roots roots_of(const Config& c, std::size_t slots) const {
-    const syntax::Method& entry = program_[program_.entry];
-    StructurePrinter::Roots all;
-    for (std::size_t i = program_.has_this() ? 0 : 1; i < slots; ++i)
-      all.emplace_back(i == 0 ? "this"
-                       : i > entry.parameters.size()
-                           ? "result"
-                           : places_.source().variable_name(entry.parameters[i - 1].name),
-                       c.env[syntax::LocalSlot(i)]);
-    return all;
-  }
-
-  void begin_method(const guard::Terms& terms, const Config& c) {
-    is_in_method_ = true;
-    const StructurePrinter::Roots roots =
-        roots_of(c, 1 + program_[program_.entry].parameters.size());
-    found_.before = printer_.shown(terms, c, roots).lines;
-    std::vector<std::string> arguments;
-    for (const auto& [name, value] : roots)
-      if (std::string text = printer_.text_of(terms, c, value); text != name)
-        arguments.push_back(fmt::format("{} = {}", name, text));
-    found_.arguments = fmt::format("{}", fmt::join(arguments, ", "));
-  }
-
-  void begin_invariant(const guard::Terms& terms, const Config& c) {
-    is_in_invariant_ = true;
-    const syntax::Invoke& call = syntax::invariant_call(program_, assertion_);
-    std::size_t slots = 1 + program_[program_.entry].parameters.size();
-    for (const ExprId e :
-         syntax::subexpressions(program_, call.of_class ? call.arguments[0] : call.object))
-      if (const auto* variable = std::get_if<syntax::Variable>(&program_[e].node)) {
-        slots = std::max(slots, variable->slot.index() + 1);
-        subject_ = object_in(c.env[variable->slot]);
-      }
-    for (const ExprId e : syntax::subexpressions(program_, call.object) | std::views::reverse)
-      if (const auto* outer = std::get_if<syntax::ReadField>(&program_[e].node))
-        subject_ = object_in(c.heap[subject_].fields[outer->slot.index()]);
-    after_ = printer_.shown(terms, c, roots_of(c, slots));
-    if (const semantics::Thrown* x = semantics::thrown_before_invariant(program_, c.kont))
-      found_.after_throw =
-          fmt::format("{} at {}",
-                      x->kind == OutcomeKind::exception
-                          ? places_.source().class_name(c.heap[x->object.location()].of)
-                          : fmt::format("a {}", word(x->kind)),
-                      report::shown(places_[x->at]));
-  }
-
-  void note_write(const Config& c) {
-    const auto* given = std::get_if<semantics::Return>(&c.control);
-    if (given == nullptr || c.kont.empty()) return;
-    std::optional<Write> write;
-    if (const auto* k = std::get_if<semantics::WriteOf>(&c.kont.top())) {
-      const auto& e = std::get<syntax::WriteField>(program_[k->at].node);
-      write = {k->at, e.of_class ? Location() : object_in(c.env[e.object]),
-               object_in(given->value)};
-    } else if (const auto* index = std::get_if<semantics::RightOf>(&c.kont.top())) {
-      if (const auto* e = std::get_if<syntax::WriteElement>(&program_[index->at].node))
-        write = {index->at, object_in(c.env[e->array]), object_in(given->value)};
-    }
-    if (write && !places_.is_internal(write->at)) writes_.push_back(*write);
-  }
-
-  void mark(Location node) {
-    const auto at = after_.index.find(node);
-    if (at == after_.index.end()) return;
-    found_.node = printer_.name_of(node);
-    after_.lines[at->second] += "  <- fails here";
-    after_.picture.objects[at->second].name += " (fails here)";
-  }
-
-  void add_writes(Location node) {
-    const auto is_of_node = [&](const Write& w) { return w.holder == node || w.value == node; };
-    found_.are_writes_of_node = !node.is_null() && std::ranges::any_of(writes_, is_of_node);
-    std::set<ExprId> listed;
-    for (const Write& write : writes_)
-      if ((!found_.are_writes_of_node || is_of_node(write)) && listed.insert(write.at).second)
-        found_.writes.push_back(places_[write.at]);
-  }
-
-  report::NamedPlaces& places_;
-  const syntax::Program& program_;
-  const ExprId assertion_, call_ = syntax::kept_call(program_);
-  StructurePrinter printer_{places_};
-  TestWatch tests_{places_.source()};
-  Breakage found_;
-  ShownStructure after_;
-  std::vector<Write> writes_;
-  Location subject_, endless_on_;
-  bool is_in_method_ = false, is_in_invariant_ = false;
-  std::optional<ExprId> endless_at_;
-};
+  for (const ExprId e : syntax::subexpressions(program, call.object) | std::views::reverse)
+    if (const auto* outer = std::get_if<syntax::ReadField>(&program[e].node))
+      subject = object_in(c.heap[subject].fields[outer->slot.index()]);
+  watch.begin_invariant(terms, c, roots, subject);
+}
 
 const explore::Seen kNothing = [](const guard::Terms&, const Config&) {};
 
@@ -205,7 +67,7 @@ std::optional<Breakage> breakage_of(report::NamedPlaces& places, const semantics
   std::optional<semantics::Outcome> end;
   explore::run_concretely(program, input, most_steps, [&](const Config& c) { end = c.outcome(); });
   if (end && (end->kind != OutcomeKind::invariant || end->where != assertion)) return std::nullopt;
-  BreakageWatch watch(places, assertion);
+  BreakageWatch watch(places);
   if (!end) {
     const auto start = start_of(program, input, assertion, most_steps);
     const auto at = start ? repeated_state(program, input, *start) : std::nullopt;
@@ -213,10 +75,18 @@ std::optional<Breakage> breakage_of(report::NamedPlaces& places, const semantics
     watch.expect_endless(*at);
     most_steps = *start + kStepsOfEndless;
   }
-  explore::follow_concretely(
-      program, input, most_steps,
-      [&](const guard::Terms& terms, const Config& c) { watch.see(terms, c); }, kNothing);
-  return std::move(watch).take();
+  const ExprId method = syntax::kept_call(program);
+  const syntax::Invoke& invariant = syntax::invariant_call(program, assertion);
+  const auto look = [&](const guard::Terms& terms, const Config& c) {
+    const auto* eval = std::get_if<semantics::Eval>(&c.control);
+    if (eval != nullptr && eval->expr == method)
+      watch.begin_method(c, watch.operands_in(c, program.entry));
+    if (eval != nullptr && eval->expr == assertion)
+      begin_assertion(program, invariant, terms, c, watch);
+    watch.see(c);
+  };
+  explore::follow_concretely(program, input, most_steps, look, kNothing);
+  return std::move(watch).take(invariant.target);
 }
 
 bool needs_inner_fields(const syntax::Program& program, const semantics::InputHeap& input,

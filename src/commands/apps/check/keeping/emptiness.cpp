@@ -14,6 +14,7 @@
 #include <heapsum/task/desk.hpp>
 #include <heapsum/task/reasons.hpp>
 
+#include "any_size.hpp"
 #include "bounds/beyond_bounds.hpp"
 #include "structure.hpp"
 #include "variant.hpp"
@@ -342,10 +343,11 @@ class EmptinessTests {
     if (found.input)
       found_.other_input = report::in_one_line(task_.target.front_end()->described(*found.input));
     if (found.input || found.is_whole) return !found.input;
-    const BeyondBounds shown =
-        beyond_bounds(small(not_empty, limits, true), kRoundsOfStep, Effort::brief);
-    found_.is_open = shown.report.shows == report::Induction::Shows::nothing ||
-                     shown.open.contains({semantics::OutcomeKind::exception, throw_.at});
+    const task::Task on_any = small(not_empty, limits, true);
+    const BeyondBounds shown = beyond_bounds(on_any, {kRoundsOfStep}, Effort::brief);
+    found_.is_open = (shown.report.shows == report::Induction::Shows::nothing ||
+                      shown.open.contains({semantics::OutcomeKind::exception, throw_.at})) &&
+                     !is_never_reached(on_any, roles_, throw_.at);
     return found.has_ended || !found_.is_open;
   }
 

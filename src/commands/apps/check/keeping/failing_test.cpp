@@ -62,8 +62,10 @@ void TestWatch::evaluates(const Config& c, ExprId at) {
   if (stack_.empty() || !is_test(program_[at]) || !source_.is_users(at) ||
       source_.expression(at).is_internal)
     return;
-  stack_.back().last = FailingTest{at, node_at(c, at)};
-  stack_.back().depth_of_last = c.kont.depth();
+  Activation& top = stack_.back();
+  top.goes_on();
+  top.last = FailingTest{at, node_at(c, at)};
+  top.depth_of_last = c.kont.depth();
 }
 
 void TestWatch::returns(const Config& c, const semantics::Value& value) {
@@ -71,21 +73,27 @@ void TestWatch::returns(const Config& c, const semantics::Value& value) {
   if (stack_.empty()) return;
   Activation& top = stack_.back();
   const auto* truth = std::get_if<guard::Formula>(&value);
+  if (!c.kont.empty() && std::holds_alternative<semantics::ConditionOf>(c.kont.top()))
+    top.is_latest_unused = false;
   if (top.last && !top.last->result && top.depth_of_last == c.kont.depth() && truth != nullptr)
     top.last->result = truth->is_true();
   if (top.depth != c.kont.depth()) return;
   const auto* number = std::get_if<guard::NumberTerm>(&value);
-  const bool is_bad = truth != nullptr ? truth->is_false()
-                                       : top.has_node && number != nullptr && number->value() < 0;
-  const std::optional<FailingTest> cause = top.of_callee ? top.of_callee : top.last;
+  const bool is_negative = top.has_node && number != nullptr && number->value() < 0;
+  const std::optional<FailingTest> cause = top.cause();
   const syntax::MethodId method = top.method;
   stack_.pop_back();
   if (stack_.empty()) {
     failing_ = cause;
     error_.reset();
-  } else if (is_bad && !stack_.back().of_callee && is_pass(method)) {
-    stack_.back().of_callee = cause;
+    return;
   }
+  Activation& caller = stack_.back();
+  if (caller.of_bad_callee || !is_pass(method)) return;
+  if (is_negative) caller.of_bad_callee = cause;
+  if (truth == nullptr) return;
+  caller.of_latest_callee = cause;
+  caller.is_latest_unused = truth->is_false();
 }
 
 /// A deliberate failure follows its test, and a run-time error has none.
@@ -93,7 +101,7 @@ void TestWatch::fails(OutcomeKind kind, ExprId at) {
   error_ = {kind, at};
   const auto has_test = [](const Activation& a) { return a.last.has_value(); };
   const auto own = std::ranges::find_if(stack_ | std::views::reverse, has_test);
-  if (own != stack_.rend()) failing_ = own->of_callee ? own->of_callee : own->last;
+  if (own != stack_.rend()) failing_ = own->cause();
   const bool is_deliberate =
       kind == OutcomeKind::exception || kind == OutcomeKind::assertion_failure;
   if (!failing_ || (!is_deliberate && source_.is_users(at)))

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Follows a concrete run of an invariant, and finds the test on which it fails.
 //
-// That is the last test of the innermost activation from which the bad result has come up. A result is bad if it is false or
-// negative. The answer only steers what a report shows.
+// That is the last test of the innermost activation from which the bad result has come up. A callee's result is bad if no further
+// test follows it, if it is negative, or if it is false and kept for later. The answer only steers what a report shows.
 #pragma once
 
 #include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include <heapsum/report/front_end.hpp>
@@ -43,8 +44,19 @@ class TestWatch {
     syntax::MethodId method;
     std::size_t depth;  // of the continuation
     bool has_node;
-    std::optional<FailingTest> last{}, of_callee{};
+    std::optional<FailingTest> last{}, of_bad_callee{}, of_latest_callee{};
+    bool is_latest_unused = false;  // its result is false, and no branch has followed
     std::size_t depth_of_last = 0;
+
+    /// A further test follows, so the latest callee's result is bad only if it was kept for later.
+    void goes_on() {
+      if (std::exchange(is_latest_unused, false) && !of_bad_callee)
+        of_bad_callee = of_latest_callee;
+      of_latest_callee.reset();
+    }
+    [[nodiscard]] std::optional<FailingTest> cause() const {
+      return of_bad_callee ? of_bad_callee : of_latest_callee ? of_latest_callee : last;
+    }
   };
 
   void evaluates(const semantics::Config& c, syntax::ExprId at);

@@ -62,8 +62,7 @@ std::optional<std::vector<semantics::InputHeap>> KeptPaths::inputs_of_throw(
   return all;
 }
 
-void KeptPaths::amend(task::Desk& desk, const explore::Result& result,
-                      std::vector<Gap>& gaps) const {
+void KeptPaths::amend(task::Desk& desk, std::vector<Gap>& gaps) const {
   const auto is_valid = [&](const Config& path) {
     const auto input = desk.any_input_of(path);
     return !input || is_valid_input(program_, *input);
@@ -73,11 +72,11 @@ void KeptPaths::amend(task::Desk& desk, const explore::Result& result,
                     fmt::format("that left out valid inputs within --k {}", task_.bounds.k)});
   if (!syntax::keeps_invariants(program_)) return;
   std::ranges::stable_partition(gaps, [](const Gap& gap) { return gap.kind != Gap::Kind::heaps; });
-  // Any proof holds of an invariant that no input satisfies.
-  const auto is_vacuous = [](const Gap& gap) { return gap.kind == Gap::Kind::unexplored; };
-  if (syntax::has_assumptions(program_) && result.complete() <= result.unsure &&
-      !has_entered_method_ && std::ranges::none_of(gaps, is_vacuous))
-    gaps.push_back({Gap::Kind::missing_input, "no input was found that satisfies the invariant"});
+}
+
+bool KeptPaths::has_valid_input(const explore::Result& result) const {
+  return !syntax::has_assumptions(program_) || result.complete() > result.unsure ||
+         has_entered_method_;
 }
 
 std::string KeptPaths::uncovered(task::Desk& desk) const {

@@ -27,7 +27,9 @@ class KeptPaths {
       task::Desk& desk, syntax::ExprId at) const;
 
   /// Adds to the gaps of the search, and puts those first that leave out the smallest inputs.
-  void amend(task::Desk& desk, const explore::Result& result, std::vector<report::Gap>& gaps) const;
+  void amend(task::Desk& desk, std::vector<report::Gap>& gaps) const;
+
+  [[nodiscard]] bool has_valid_input(const explore::Result& result) const;
   /// Returns a sentence on a small valid input that --unwind has cut, or an empty string.
   [[nodiscard]] std::string uncovered(task::Desk& desk) const;
 

@@ -2,6 +2,7 @@
 #include "on_trees.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include <fmt/format.h>
 
@@ -13,38 +14,16 @@
 #include <heapsum/task/folding.hpp>
 #include <heapsum/unfold/any_size.hpp>
 
+#include "bounds/proof_work.hpp"
 #include "obligations.hpp"
 #include "refusals.hpp"
+#include "method.hpp"
 
 namespace heapsum::check {
 namespace {
 
 /// Whoever asks for --keeps wants this proof. Without it, the proof is only one more way beyond the bounds.
 constexpr task::Work kWorkOnTrees = 10'000'000, kWorkOnTreesUnasked = 1'000'000;
-
-/// Returns the task with the refusals that have counterexamples, or nothing if some other failure has one.
-std::optional<unfold::TreeTask> with_known_failures(const syntax::Program& program,
-                                                    const verdict::Table& searched) {
-  using enum unfold::Refusal;
-  unfold::TreeTask task{program, {}};
-  for (const verdict::Confirmed& failure : searched.confirmed()) {
-    if (!failure.expression) return std::nullopt;
-    const syntax::ExprId at(failure.expression->at);
-    const report::Defect& d = failure.defect;
-    // A method such as requireNonNull also serves as an assertion, so it may throw only for a null argument.
-    if (d.thrown_at && (d.kept.refusal.empty() || d.cause->null_arguments.empty()))
-      return std::nullopt;
-    const bool is_of_null = d.kept.refusal == kNullArgument || d.thrown_at;
-    if (!is_of_null && !std::holds_alternative<syntax::Throw>(program[at].node))
-      return std::nullopt;
-    unfold::Refusal& refusal =
-        task.refusals.try_emplace(at, is_of_null ? on_null_argument : on_any_input).first->second;
-    if (d.kept.is_emptiness_open && !is_of_null) refusal = on_empty_input;
-    for (const std::size_t i : is_of_null ? d.cause->null_arguments : std::vector<std::size_t>{})
-      task.null_arguments.insert(i + 1);
-  }
-  return task;
-}
 
 bool walks_links(const syntax::Program& program) {
   const syntax::CallGraph code(program);
@@ -89,7 +68,7 @@ unfold::Names names_as_written(const programs::Target& target, const report::Fro
 report::Induction described(const unfold::TreeProof& proof, const programs::Target& target,
                             const report::FrontEnd& source) {
   const syntax::Program& program = target.program;
-  report::Induction shown{.shows = report::Induction::Shows::part, .is_on_trees = true};
+  report::Induction shown{.shows = report::Induction::Shows::part, .is_any_size = true};
   for (const unfold::TreeProof::Summary& summary : proof.summaries)
     if (summary.loop)
       shown.loops.push_back(
@@ -120,6 +99,39 @@ void add_passes(const unfold::Plan& plan, const report::FrontEnd& source,
 
 }  // namespace
 
+std::optional<unfold::TreeTask> with_known_failures(const syntax::Program& program,
+                                                    const verdict::Table& searched) {
+  using enum unfold::Refusal;
+  unfold::TreeTask task{program, {}};
+  for (const verdict::Confirmed& failure : searched.confirmed()) {
+    if (!failure.expression) return std::nullopt;
+    const syntax::ExprId at(failure.expression->at);
+    const report::Defect& d = failure.defect;
+    // A method such as requireNonNull also serves as an assertion, so it may throw only for a null argument.
+    if (d.thrown_at && (d.kept.refusal.empty() || d.cause->null_arguments.empty()))
+      return std::nullopt;
+    const bool is_of_null = d.kept.refusal == kNullArgument || d.thrown_at;
+    if (!is_of_null && !std::holds_alternative<syntax::Throw>(program[at].node))
+      return std::nullopt;
+    unfold::Refusal& refusal =
+        task.refusals.try_emplace(at, is_of_null ? on_null_argument : on_any_input).first->second;
+    if (d.kept.is_emptiness_open && !is_of_null) refusal = on_empty_input;
+    for (const std::size_t i : is_of_null ? d.cause->null_arguments : std::vector<std::size_t>{})
+      task.null_arguments.insert(i + 1);
+  }
+  return task;
+}
+
+std::set<verdict::Obligation> refusals_of(const unfold::TreeTask& task) {
+  using enum semantics::OutcomeKind;
+  std::set<verdict::Obligation> all;
+  for (const syntax::ExprId at : task.refusals | std::views::keys)
+    all.insert(obligation_at(
+        {std::holds_alternative<syntax::Throw>(task.program[at].node) ? exception : null_dereference,
+         at}));
+  return all;
+}
+
 void add_first_refusals(const task::Task& task, const Java& java, Beyond beyond,
                         task::Reporter& reporter, CheckedMethod& checked) {
   constexpr Work kWork = 100'000;
@@ -143,8 +155,11 @@ void add_first_refusals(const task::Task& task, const Java& java, Beyond beyond,
 
 verdict::Premise premise_of_depth(const task::BoundKinds& accepted) {
   const std::string why = "its recursion may grow with each node, and overflow the stack";
-  if (accepted.rounds) return verdict::Premise::within_bounds(why);
-  return {.sentence = why + "; --accept unwind accepts that"};
+  verdict::Premise premise = accepted.rounds
+                                 ? verdict::Premise::within_bounds(why)
+                                 : verdict::Premise{.sentence = why + "; --accept unwind accepts that"};
+  premise.is_of_depth = true;
+  return premise;
 }
 
 std::optional<verdict::Proved> proof_on_trees(const task::Task& task,
@@ -159,25 +174,30 @@ std::optional<verdict::Proved> proof_on_trees(const task::Task& task,
   const auto source = task.target.front_end();
   const auto plan = task.unfolded ? *task.unfolded->plan : task::plan_of(task.target);
   if (!plan)
-    return verdict::Proved{.by = verdict::Proved::By::trees,
-                           .induction = {.open_on_trees = plan.error()}};
+    return verdict::Proved{.by = verdict::Proved::By::any_size,
+                           .induction = {.why_not_any_size = plan.error()}};
   // Only a search that unfolds is followed by one for the passes that are left out.
   if (!task.unfolded && !plan.value().other_passes.empty())
     return verdict::Proved{
-        .by = verdict::Proved::By::trees,
-        .induction = {.open_on_trees =
+        .by = verdict::Proved::By::any_size,
+        .induction = {.why_not_any_size =
                           fmt::format("{} cannot be folded, which only --invariant unfold allows",
                                       source->method_name(plan.value().other_passes[0]))}};
   subject->plan = plan.value();
   subject->names = names_as_written(task.target, *source);
   const auto proof = attempted(task, *subject);
-  verdict::Proved evidence{.by = verdict::Proved::By::trees, .has_given_up = !proof};
+  verdict::Proved evidence{.by = verdict::Proved::By::any_size, .has_given_up = !proof};
+  if (const Budget budget = task.settings.budget.until(task.deadline); !proof && budget.is_expired()) {
+    evidence.induction.why_not_any_size =
+        sentence_of(budget.is_cancelled() ? ProofLimit::interrupt : ProofLimit::timeout);
+    return evidence;
+  }
   if (!proof) {
     const auto& [kind, reason, where] = proof.error();
     const report::PlaceInSource at =
         where ? task::as_written(task.target, report::describe(*source, *where))
               : report::PlaceInSource{};
-    evidence.induction.open_on_trees = fmt::format(
+    evidence.induction.why_not_any_size = fmt::format(
         "{}{}{}",
         kind == unfold::Unproved::Kind::open ? "no summary was found to exclude that " : "", reason,
         at.line == 0 ? "" : " at " + report::shown(at));
@@ -185,11 +205,7 @@ std::optional<verdict::Proved> proof_on_trees(const task::Task& task,
   }
   evidence.induction = described(proof.value(), task.target, *source);
   add_passes(subject->plan, *source, evidence.induction);
-  for (const auto& [at, refusal] : subject->refusals)
-    evidence.open.insert(obligation_at({!std::holds_alternative<syntax::Throw>(program[at].node)
-                                            ? semantics::OutcomeKind::null_dereference
-                                            : semantics::OutcomeKind::exception,
-                                        at}));
+  evidence.open = refusals_of(*subject);
   // Only --keeps and unfolding take an input for invalid on which the invariant ends in an error.
   if (!keeps && !task.unfolded && !task.bounds.counts_levels)
     for (const auto& [kind, at] : proof.value().errors_of_invariant)

@@ -5,11 +5,18 @@
 #include <optional>
 
 #include <heapsum/task/task.hpp>
+#include <heapsum/unfold/any_size.hpp>
 #include <heapsum/verdict/table.hpp>
 
-#include "method.hpp"
+#include "attempt/request.hpp"
 
 namespace heapsum::check {
+
+/// Returns the task with the refusals that have counterexamples, or nothing if some other failure has one.
+std::optional<unfold::TreeTask> with_known_failures(const syntax::Program& program,
+                                                    const verdict::Table& searched);
+/// Returns the obligations that a proof of the task leaves to those counterexamples.
+std::set<verdict::Obligation> refusals_of(const unfold::TreeTask& task);
 
 /// The proof leaves only those throws open that have a counterexample, and a search that was stopped may not have come to them. So
 /// this adds the refusals of the smallest inputs.

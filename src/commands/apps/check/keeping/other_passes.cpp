@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "other_passes.hpp"
+#include "method.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // What unfolding has skipped. The passes that are left out get a search of their own, with the whole invariant and small bounds.
 #pragma once
 
-#include "method.hpp"
+#include "attempt/request.hpp"
 
 namespace heapsum::check {
 

@@ -36,7 +36,21 @@ void weigh_kept_defects(const Settings& settings, verdict::Table& method) {
         "{}: {}: {}, but only for fields of the inner object that no calls were found to build",
         shown(d.where), title(d), d.where.readable_text());
   });
+  for (report::Defect* d : method.defects())
+    if (d->kept.breakage && !d->not_made.empty()) {
+      d->not_made = "none were found that break the invariant";
+      d->label_reason =
+          "either the method is faulty, or the checker is too weak and admits this input, which "
+          "no calls build";
+    }
   if (settings.excuses_refusals) add_hints(method);
+}
+
+report::Verdict apart_from_refusals(const Settings& settings, const verdict::Table& method) {
+  if (!settings.excuses_refusals || method.confirmed().empty()) return method.verdict();
+  verdict::Table excused = method;
+  excuse_refusals(excused.defects());
+  return excused.gate();
 }
 
 void excuse_refusals(const std::vector<report::Defect*>& defects) {

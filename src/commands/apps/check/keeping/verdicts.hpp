@@ -11,6 +11,9 @@ namespace heapsum::check {
 /// counts only if calls reach it.
 void weigh_kept_defects(const Settings& settings, verdict::Table& method);
 
+/// Returns the verdict without the throws that --keeps excuses, before their labels are known.
+report::Verdict apart_from_refusals(const Settings& settings, const verdict::Table& method);
+
 /// By default, a throw by which a method refuses a call is listed, and does not fail the check.
 void excuse_refusals(const std::vector<report::Defect*>& defects);
 

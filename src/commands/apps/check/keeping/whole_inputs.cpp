@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "whole_inputs.hpp"
+#include "method.hpp"
 
 #include <algorithm>
 

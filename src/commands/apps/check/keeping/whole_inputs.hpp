@@ -3,7 +3,7 @@
 // number, and then its replay fails.
 #pragma once
 
-#include "method.hpp"
+#include "attempt/request.hpp"
 
 namespace heapsum::check {
 

@@ -6,7 +6,7 @@
 
 #include <heapsum/apps/check/check.hpp>
 
-#include "method.hpp"
+#include "attempt/request.hpp"
 #include "targets/supply.hpp"
 
 namespace heapsum::check {

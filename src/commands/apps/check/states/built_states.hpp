@@ -5,7 +5,7 @@
 #include <heapsum/apps/check/check.hpp>
 #include <heapsum/apps/check/states.hpp>
 
-#include "method.hpp"
+#include "attempt/request.hpp"
 #include "targets/supply.hpp"
 
 namespace heapsum::check {

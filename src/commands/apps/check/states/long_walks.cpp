@@ -11,25 +11,13 @@
 #include <heapsum/calls/walks.hpp>
 #include <heapsum/drivers/sequence_driver.hpp>
 
+#include "walk_text.hpp"
+
 namespace heapsum::check {
 namespace {
 
 std::uint32_t first_line_of(const classfile::Method& m) {
   return m.code ? m.code->line_of(0).value_or(0) : 0;
-}
-
-/// Returns the statements as people can run them. Only the last call may throw.
-std::vector<std::string> statements_of_walk(const jvm::Walk& walk) {
-  const bool has_cast = walk.failure && walk.failure->stack.empty();
-  std::vector<std::string> all;
-  for (const jvm::Walk::Call& call : has_cast ? walk.typed_calls : walk.calls)
-    all.push_back(call.statement);
-  for (const callers::Call& call : walk.as_data)
-    if (call.outcome == callers::Call::Outcome::throws && call.statement + 1 < all.size())
-      all[call.statement] =
-          fmt::format("try {{ {}; }} catch (Throwable ignored) {{}}", all[call.statement]);
-  if (!walk.failure) all.back().insert(0, "assert ");
-  return all;
 }
 
 class LongWalks {
@@ -49,7 +37,7 @@ class LongWalks {
     jvm::WalkWish all = calls::walks_of(api_, found_.owner, jvm::WalkWish::Aim::checks, work);
     const auto is_unsearched = [&](const std::string& member) { return !was_called(member); };
     for (auto& [type, members] : all.members) {
-      if (!classfile::is_of_the_runtime(type)) add_invariants(type, all.invariants);
+      add_invariants(type, all.invariants);
       std::erase_if(members, is_unsearched);
     }
     for (auto& [type, producers] : all.producers)
@@ -76,23 +64,12 @@ class LongWalks {
            (place->owner->is_interface() && classfile::is_of_the_runtime(place->owner->name));
   }
 
-  /// An invariant is "m" or "C.m". It has no parameter, or is static and takes the object.
   void add_invariants(const std::string& type, std::set<std::string>& to) {
-    for (const std::string& name : searched_.invariants) {
-      const std::size_t dot = name.rfind('.');
-      std::string given = name.substr(0, dot == std::string::npos ? 0 : dot);
-      std::ranges::replace(given, '.', '/');
-      std::vector<const classfile::Klass*> owners = api_.hierarchy().above_of(type);
-      if (!given.empty()) owners.push_back(&api_.hierarchy().find(given));
-      for (const classfile::Klass* k : owners)
-        for (const classfile::Method& m : k->file != nullptr ? std::span(k->file->methods)
-                                                             : std::span<const classfile::Method>())
-          if (m.name == name.substr(dot + 1) && m.descriptor.ends_with(")Z") &&
-              m.type->parameters.size() == (m.flags.is_static() ? 1U : 0U) &&
-              (searched_.is_open ||
-               (found_.invariants.contains(name) && found_.called.contains(&m))))
-            to.insert(fmt::format("{}.{}{}", k->name, m.name, m.descriptor));
-    }
+    for (const std::string& name : searched_.invariants)
+      for (const classfile::MethodPlace& place : invariants_of_type(api_, {name}, type))
+        if (searched_.is_open ||
+            (found_.invariants.contains(name) && found_.called.contains(place.method)))
+          to.insert(member_name(place));
   }
 
   void examine(const jvm::Walk& walk) {

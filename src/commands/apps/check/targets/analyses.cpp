@@ -7,8 +7,10 @@
 #include <heapsum/task/bookmark.hpp>
 
 #include "bounds/any_length.hpp"
+#include "keeping/any_size.hpp"
 #include "keeping/on_trees.hpp"
 #include "keeping/ownership/ownership.hpp"
+#include "keeping/read_only.hpp"
 #include "keeping/refusals.hpp"
 #include "obligations.hpp"
 #include "passes.hpp"
@@ -54,6 +56,8 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
     });
     table.add(std::move(proof));
   };
+  const bool is_read_only = leaves_invariants_alone(task.target);
+  if (is_read_only) table.add(proof_by_effects(task.program()));
   // No proof makes up for missing inputs, so it could only shorten the list of reasons.
   if (open.gaps.contains(missing_input)) effort = Effort::brief;
   if (!searched.has_unexplored && open.gaps.contains(arrays) &&
@@ -75,20 +79,20 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
   }
   if (!pass::kInduction.runs()) return;
   // Induction does not depend on the bounds, so it is tried once.
-  if (!searched.shown) searched.shown = beyond_bounds(task, *beyond.rounds, effort);
+  if (!searched.shown) searched.shown = beyond_bounds(task, {*beyond.rounds, is_read_only}, effort);
   add_coarse(evidence_of(*searched.shown, induction, searched.overflows));
-  // Only the proof on trees tells the calls with a null argument from the others.
+  // Only a proof for every size tells the calls with a null argument from the others.
   const bool excuses_null = std::ranges::any_of(table.confirmed(), [](const verdict::Confirmed& c) {
     return c.defect.kept.refusal == kNullArgument;
   });
-  if ((table.open().is_proved && !excuses_null) || open.gaps.contains(missing_input) ||
-      !pass::kTrees.runs())
-    return;
-  std::optional<verdict::Proved>& on_trees = searched.shown->on_trees;
-  if (!on_trees && effort == Effort::full) on_trees = proof_on_trees(task, table);
-  if (!on_trees) return;
-  table.add(*on_trees);
-  if (on_trees->induction.is_depth_open && table.open().is_proved)
+  if ((table.open().is_proved && !excuses_null) || open.gaps.contains(missing_input)) return;
+  BeyondBounds& shown = *searched.shown;
+  if (!shown.any_size && effort == Effort::full)
+    prove_for_every_size(task, table, is_read_only ? KeptBy::effects : KeptBy::proof, shown);
+  if (shown.by_size.of_invariants) table.add(*shown.by_size.of_invariants);
+  if (!shown.any_size) return;
+  table.add(*shown.any_size);
+  if (shown.any_size->induction.is_depth_open && table.open().is_proved)
     table.add(premise_of_depth(beyond.accepted));
 }
 
@@ -158,7 +162,7 @@ void Analyses::add_proof(std::size_t at, const Proofs::Found& proof, CheckedMeth
 bool Analyses::is_done(const CheckedMethod& searched) const {
   const verdict::Table& table = searched.table;
   const bool knows_refusals =
-      searched.shown && searched.shown->on_trees && searched.shown->on_trees->induction.is_on_trees;
+      searched.shown && searched.shown->is_of_any_size();
   const verdict::Open open = table.open();
   const auto is_final = [&](const verdict::Confirmed& failure) {
     const report::Defect& d = failure.defect;

@@ -14,12 +14,14 @@
 #include <heapsum/naming/named_places.hpp>
 #include <heapsum/syntax/keeping.hpp>
 
+#include "keeping/calls/valid_input.hpp"
 #include "keeping/on_trees.hpp"
 #include "keeping/other_passes.hpp"
 #include "keeping/whole_inputs.hpp"
 
 #include "../java/origins.hpp"
 #include "analyses.hpp"
+#include "method.hpp"
 
 namespace heapsum::check {
 
@@ -33,6 +35,17 @@ constexpr std::chrono::milliseconds kForReplays{1500};  // beyond --timeout
 constexpr Clock::duration kShortestCall = std::chrono::seconds(2);
 constexpr Clock::duration kLongestCall = std::chrono::seconds(10);
 constexpr int kPartOfTime = 10;  // that a call may take of --timeout
+
+/// Nobody has asked for unfolding, and it has left a path undecided that no proof covers.
+bool needs_run(const task::Settings& how, const CheckedMethod& m) {
+  return how.is_strategy_free && how.invariant == task::Invariant::unfold && m.table.search() &&
+         m.table.search()->row.options.invariant == task::word(how.invariant) && !m.is_late &&
+         !m.table.search()->row.has_other_passes &&
+         m.table.open().gaps.contains(report::Gap::Kind::undecided) &&
+         std::ranges::none_of(m.table.confirmed(), [](const verdict::Confirmed& failure) {
+           return failure.defect.kept.refusal.empty();
+         });
+}
 
 }  // namespace
 
@@ -85,7 +98,7 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
   const auto served = targets_.of(at).serve(deadline, [&](const auto& target) -> lower::Need {
     is_late = list.project && is_over(deadline);
     if (is_late) return {};
-    CheckedMethod now = once(at, *target, how, deadline, beyond, induction, end_of_proofs);
+    CheckedMethod now = adapted(at, *target, how, deadline, beyond, induction, end_of_proofs);
     beyond.shown.reset();  // it names expressions of this program
     how.budget.spend(now.work);
     spent += now.work;
@@ -105,6 +118,32 @@ CheckedMethod Attempts::searched(std::size_t at, task::Settings how, Deadline de
     best.has_unexplored = best.is_late = true;
   }
   return best;
+}
+
+/// Repeats a search that has shown that the method needs another strategy, or a valid input from beyond the bounds.
+CheckedMethod Attempts::adapted(std::size_t at, const programs::Target& target, task::Settings how,
+                                Deadline deadline, Beyond beyond, Effort induction,
+                                Deadline end_of_proofs) {
+  std::unique_lock lock(mutex_);
+  Needs& needs = needs_[at];
+  lock.unlock();
+  for (Work spent = 0;;) {
+    if (needs.runs_invariant) how.invariant = task::Invariant::run;
+    beyond.has_valid_input = needs.has_built_input.value_or(false);
+    CheckedMethod m = once(at, target, how, deadline, beyond, induction, end_of_proofs);
+    spent = m.work += spent;
+    if (needs_run(how, m)) {
+      needs.runs_invariant = true;
+      beyond.shown = m.shown;
+    } else if (m.lacks_valid_input && !needs.has_built_input && targets_.list().project) {
+      const std::lock_guard one_api(mutex_);
+      needs.has_built_input = builds_valid_input(*targets_.list().project, target,
+                                                 settings_.how.budget, end_);
+      if (!*needs.has_built_input) return m;
+    } else {
+      return m;
+    }
+  }
 }
 
 CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, task::Settings how,
@@ -166,10 +205,7 @@ void Attempts::add_ownership(std::size_t at, const task::Task& task, CheckedMeth
   if (task.program().keeping.invariants.empty() || checked.is_replaced() || !checked.table.search())
     return;
   const Ownership ownership(task, settings_.is_selection);
-  const bool is_on_trees = checked.table.open().is_proved && checked.shown &&
-                           checked.shown->on_trees &&
-                           checked.shown->on_trees->induction.is_on_trees;
-  const auto doubt = ownership.doubt(is_on_trees);
+  const auto doubt = ownership.doubt(checked.table.open().is_proved && checked.shown ? checked.shown->by_size : SizeFacts{});
   if (!doubt) return;
   std::unique_lock lock(mutex_);
   std::optional<OwnershipVerdict>& known = ownership_[at];

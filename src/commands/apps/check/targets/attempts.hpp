@@ -11,7 +11,8 @@
 
 #include <heapsum/apps/check/check.hpp>
 
-#include "../method.hpp"
+#include "attempt/request.hpp"
+#include "bounds/proof_work.hpp"
 #include "interim.hpp"
 #include "keeping/ownership/ownership.hpp"
 #include "supply.hpp"
@@ -44,6 +45,15 @@ class Attempts {
   [[nodiscard]] Interim& interim() { return interim_; }
 
  private:
+  /// What the earlier searches of a method have shown it to need.
+  struct Needs {
+    bool runs_invariant = false;            // since unfolding has left a path undecided
+    std::optional<bool> has_built_input{};  // a constructor builds a valid one
+  };
+
+  CheckedMethod adapted(std::size_t at, const programs::Target& target, task::Settings how,
+                        task::Deadline deadline, Beyond beyond, Effort induction,
+                        Deadline end_of_proofs);
   CheckedMethod once(std::size_t at, const programs::Target& target, task::Settings how,
                      task::Deadline deadline, const Beyond& beyond, Effort induction,
                      Deadline end_of_proofs);
@@ -61,6 +71,7 @@ class Attempts {
   std::string other_class_path_;         // of the last source with contracts in a project
   std::shared_ptr<jvm::Machine> other_;  // and its JVM
   std::set<std::string> announced_;
+  std::map<std::size_t, Needs> needs_;
   std::map<std::size_t, std::optional<OwnershipVerdict>> ownership_;  // by method
 };
 

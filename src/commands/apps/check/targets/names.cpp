@@ -9,6 +9,7 @@
 
 #include <heapsum/apps/check/check.hpp>
 #include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/projects/checker.hpp>
 
 namespace heapsum::check {
 
@@ -94,6 +95,22 @@ bool has_class_with_invariants(const programs::TargetList& targets, const Settin
   return false;
 }
 
+/// Some target assumes each invariant. It makes only as many as that takes, since a class may have hundreds.
+bool uses_invariants(programs::TargetList& targets, const programs::Wanted& wanted,
+                     const Settings& settings) {
+  const task::Clock::time_point begin = task::Clock::now() - targets.took;
+  const Budget budget =
+      wanted.budget.until(task::deadline_of(settings.how.budget.timeout_seconds, begin));
+  std::set unused(std::from_range, wanted.assumed);
+  for (std::size_t at = 0; at < targets.methods.size() && !unused.empty(); ++at) {
+    const auto target = targets.target(at, {.budget = budget, .extent = {}});
+    if (!target) return false;
+    for (const std::string& invariant : target.value()->assumed) unused.erase(invariant);
+  }
+  if (targets.java) targets.took = task::Clock::now() - begin;
+  return unused.empty();
+}
+
 }  // namespace
 
 Complaints complaints(programs::TargetList& targets, const programs::Wanted& wanted,
@@ -106,9 +123,12 @@ Complaints complaints(programs::TargetList& targets, const programs::Wanted& wan
                 "heapsum: error: --inputs built: it is for Java, because Javalite has no "
                 "constructors\n"};
   const task::Limits& limits = settings.how.limits;
+  if (std::string why = targets.project ? programs::idle_checker(*targets.project) : "";
+      !why.empty())
+    return {.of_program = std::move(why)};
   if (targets.is_project()) return {.warnings = warnings_about(*targets.project, wanted, limits)};
-  if (wanted.assumed.empty() && java_options(wanted).unknown.empty() && wanted.regions.empty() &&
-      limits.scope.size() == limits.scope.count("*"))
+  if (java_options(wanted).unknown.empty() && wanted.regions.empty() &&
+      limits.scope.size() == limits.scope.count("*") && uses_invariants(targets, wanted, settings))
     return {};
   const auto all = programs::all_targets(targets, wanted, settings.how.budget.timeout_seconds);
   if (!all && settings.has_built_inputs && has_class_with_invariants(targets, settings)) return {};

@@ -98,9 +98,10 @@ int write_views(programs::TargetList list, const programs::Targets& targets,
   return !found || draw(found->findings, options.pictures) ? kDone : kUsage;
 }
 
-int viewed(const options::View& options, cluster::Job* job) {
+int viewed(options::View options, cluster::Job* job) {
   if (const std::string why = unfit_program(options); !why.empty()) return complain(why, kBadInput);
   RunBudget budget(options.how.how.budget, job);
+  if (const int wrong = find_checkers(options); wrong != kDone) return wrong;
   auto read = targets_of(options);
   if (!read) return complain(read.error(), kBadInput);
   programs::TargetList list = std::move(read).value();

@@ -240,7 +240,7 @@ final class Fuzzer implements Runnable {
     job = walks = switch (request[2]) {
       case "differences", "other-results" ->
           isCareless ? new CarelessWalks(wish, request[2].equals("differences")) : new DifferingWalks(wish, request[2].equals("differences"));
-      case "checks" -> new CheckingWalks(wish);
+      case "checks", "keeps" -> new CheckingWalks(wish, request[2].equals("keeps"));
       case "tests" -> new TestingWalks(wish);
       case "failures", "law" -> new FailingWalks(wish, request[2].equals("law"));
       default -> walks;

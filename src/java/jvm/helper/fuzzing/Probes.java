@@ -100,11 +100,15 @@ final class Probes {
 
   /** Runs code that only looks at objects. It has fuel of its own and takes no branch, and the run goes on however it ends. */
   static void runAside(Runnable looking) {
+    runAside(Trial.FUEL, looking);
+  }
+
+  static void runAside(long most, Runnable looking) {
     if (!STACKS.isEmpty()) return;
     long spentBefore = spent, fuelBefore = fuel;
     boolean hadExited = hasExited;
     Thread measured = Branches.replaceRunner(null);
-    fuel = spent + Trial.FUEL;
+    fuel = spent + most;
     try {
       looking.run();
     } catch (Throwable failed) {

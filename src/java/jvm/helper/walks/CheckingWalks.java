@@ -3,6 +3,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,17 +15,22 @@ import java.util.Set;
  * names are the sites at which that search has seen an exception, as "java.lang.IllegalStateException p.C 12".
  */
 final class CheckingWalks extends Walks {
-  private static final int WORK_OF_INVARIANT = 5, PROBES_OF_WORK = 8;
+  private static final int WORK_OF_INVARIANT = 5, PROBES_OF_WORK = 8, PART_OF_LONG_FUEL = 10;
+
+  private enum Answer { TRUE, FALSE, NONE }
 
   /** A call that ends in an exception, or after which an invariant is false. */
   private record Failure(String key, Term invariant) {}
 
   private final Set<String> examined = new HashSet<>();
   private final Map<String, List<Term>> failing = new LinkedHashMap<>();
+  private final boolean keeps;
   private IteratorStates iterators;
 
-  CheckingWalks(Wish wish) {
+  /** For --keeps, no search has come before, and each live object is tested. A break is kept for each member and each kind of object. */
+  CheckingWalks(Wish wish, boolean keeps) {
     super(wish);
+    this.keeps = keeps;
   }
 
   @Override
@@ -40,7 +46,7 @@ final class CheckingWalks extends Walks {
   /** The search has covered the short histories. */
   @Override
   int walksOfLong() {
-    return 1;
+    return keeps && wish.turn == 0 ? super.walksOfLong() : 1;
   }
 
   @Override
@@ -68,12 +74,14 @@ final class CheckingWalks extends Walks {
     Term call = calls.get(calls.size() - 1);
     Value outcome = run.outcomes.get(run.outcomes.size() - 1);
     if (outcome == Run.VOID || outcome == Run.ENDLESS && (!Probes.isExhausted() || Loops.areLarge(calls))) return null;
+    Term broken = keeps && outcome != Run.ENDLESS ? brokenInvariant(calls, run) : null;
+    if (broken != null) return new Failure(broken.name + " " + call.name + " " + isNear(broken.operands.get(0), calls), broken);
     if (outcome.kind == Run.THROWN && (outcome == Run.ENDLESS || wish.iterators.has(call) || !wish.names.contains(siteOf(run.thrown)))) {
       String key = new Trial(run.thrown).key();
       if (key == null && !call.value.text.isEmpty() && run.thrown instanceof ClassCastException) key = call.name;
       if (key != null && !examined.contains(key)) return new Failure(key, null);
     }
-    Term invariant = outcome == Run.ENDLESS ? null : brokenInvariant(calls, run);
+    Term invariant = keeps || outcome == Run.ENDLESS ? null : brokenInvariant(calls, run);
     return invariant == null ? null : new Failure(invariant.name, invariant);
   }
 
@@ -83,16 +91,23 @@ final class CheckingWalks extends Walks {
     return "";
   }
 
-  /** Returns the call of an invariant that is false of the instance, or of the latest call's receiver or result; otherwise null. */
-  private Term brokenInvariant(List<Term> calls, Run run) {
+  /** The object is the latest call's receiver or result. */
+  private boolean isNear(Term holder, List<Term> calls) {
     Term last = calls.get(calls.size() - 1), first = last.body().get(0);
+    return holder.number() == last.number() && keepsResultOf(last) || first.callable.hasReceiver() && first.operands.get(0).number() == holder.number();
+  }
+
+  /** Returns the call of an invariant that is false of a tested object, or null. The near objects come first. */
+  private Term brokenInvariant(List<Term> calls, Run run) {
+    List<Term> holders = new ArrayList<>(calls);
+    holders.removeIf(holder -> !keeps && holder != calls.get(0) && !isNear(holder, calls));
+    if (keeps) holders.sort(Comparator.comparing(holder -> !isNear(holder, calls)));
     for (String name : wish.invariants)
-      for (Term holder : calls) {
-        boolean isNear = holder == calls.get(0) || holder == last && keepsResultOf(last) || first.callable.hasReceiver() && first.operands.get(0).number() == holder.number();
-        Object o = isNear ? run.results.get(holder.number()) : null;
+      for (Term holder : holders) {
+        Object o = run.results.get(holder.number());
         Method m = o == null ? null : run.version.invariant(name);
         Class<?> type = m == null ? null : Modifier.isStatic(m.getModifiers()) ? m.getParameterTypes()[0] : m.getDeclaringClass();
-        if (type == null || !type.isInstance(o) || !Members.isOfProgram(holder.callable.result.raw) || !isFalse(m, o)) continue;
+        if (type == null || !type.isInstance(o) || !Members.isOfProgram(holder.callable.result.raw) || !isFalse(m, o, keeps && !run.isLong)) continue;
         Term call = new Term(Term.Kind.CALL, name, Value.of('I', -1), List.of(holder.result()));
         call.callable = new Members.Callable(new Typed(m.getDeclaringClass(), List.of()), m, Integer.class);
         return call;
@@ -100,22 +115,29 @@ final class CheckingWalks extends Walks {
     return null;
   }
 
-  /** An invariant that runs out of fuel or stack says nothing. */
-  private static boolean isFalse(Method invariant, Object o) {
-    boolean[] isFalse = {false};
-    Probes.runAside(() -> {
+  /** An invariant that runs out of fuel or stack says nothing, unless it does so on a small structure with much more fuel too. */
+  private static boolean isFalse(Method invariant, Object o, boolean mustEnd) {
+    Answer first = answer(invariant, o, Trial.FUEL);
+    return first == Answer.FALSE || first == Answer.NONE && mustEnd && answer(invariant, o, Trial.LONG_FUEL / PART_OF_LONG_FUEL) != Answer.TRUE;
+  }
+
+  private static Answer answer(Method invariant, Object o, long fuel) {
+    Answer[] answer = {Answer.TRUE};
+    Probes.runAside(fuel, () -> {
       long before = Probes.spent;
       try {
-        isFalse[0] = !Boolean.TRUE.equals(Modifier.isStatic(invariant.getModifiers()) ? invariant.invoke(null, o) : invariant.invoke(o));
+        Object result = Modifier.isStatic(invariant.getModifiers()) ? invariant.invoke(null, o) : invariant.invoke(o);
+        if (Boolean.FALSE.equals(result)) answer[0] = Answer.FALSE;
       } catch (InvocationTargetException e) {
-        isFalse[0] = e.getCause() instanceof RuntimeException || e.getCause() instanceof AssertionError;
+        if (e.getCause() instanceof RuntimeException || e.getCause() instanceof AssertionError) answer[0] = Answer.FALSE;
+        if (e.getCause() instanceof StackOverflowError) answer[0] = Answer.NONE;
       } catch (IllegalAccessException e) {
-        isFalse[0] = false;
+        answer[0] = Answer.TRUE;
       }
-      isFalse[0] &= Probes.STACKS.isEmpty();
-      Version.work += WORK_OF_INVARIANT + (Probes.spent - before) / PROBES_OF_WORK;
+      if (!Probes.STACKS.isEmpty()) answer[0] = Answer.NONE;
+      Version.work += WORK_OF_INVARIANT + Math.min(Probes.spent - before, Trial.FUEL) / PROBES_OF_WORK;
     });
-    return isFalse[0];
+    return answer[0];
   }
 
   private int needed(List<Term> walk, Run run, String key) {
@@ -149,7 +171,7 @@ final class CheckingWalks extends Walks {
     Run alone = version.fresh().begin();
     alone.fuel = Trial.LONG_FUEL;
     if (needed(walk, alone, key) != walk.size()) return;
-    if (!wish.invariants.contains(key)) {
+    if (!wish.invariants.contains(key.split(" ")[0])) {
       keep(walk, alone, walk.size() - 1, Set.of(), new Trial(alone.thrown));
       return;
     }

@@ -203,14 +203,14 @@ bool Ownership::is_separate(const semantics::InputHeap& input) const {
   });
 }
 
-std::optional<Ownership::Doubt> Ownership::doubt(bool is_proved_on_trees) const {
+std::optional<Ownership::Doubt> Ownership::doubt(const SizeFacts& proved) const {
   std::optional<Doubt> of_stale;
   for (const Footprint& footprint : footprints_) {
     if (footprint.unread) return Doubt{*footprint.unread};
     if (lets_callers_write(footprint)) return Doubt{task_.program()[task_.program().entry].body};
-    const OwnershipDoubts found = doubts_of_ownership(task_.target, footprint);
+    const OwnershipDoubts found = doubts_of_ownership(task_.target, footprint, proved.owned_parameters);
     if (found.of_rule) return Doubt{*found.of_rule};
-    if (is_proved_on_trees) continue;
+    if (proved.writes_only_tree) continue;
     if (found.of_sentinel) return Doubt{*found.of_sentinel};
     if (found.of_stale && is_selection_) of_stale = {*found.of_stale, true};
   }

@@ -12,6 +12,7 @@
 #include <heapsum/task/task.hpp>
 #include <heapsum/verdict/evidence.hpp>
 
+#include "attempt/checked_method.hpp"
 #include "footprint.hpp"
 
 namespace heapsum::check {
@@ -40,7 +41,7 @@ class Ownership {
     bool is_only_of_stale = false;  // the rule is proved, so only a finding counts
   };
   /// Returns where the proof for every input fails. The proof on trees shows by itself that only nodes of the tree are written.
-  [[nodiscard]] std::optional<Doubt> doubt(bool is_proved_on_trees) const;
+  [[nodiscard]] std::optional<Doubt> doubt(const SizeFacts& proved) const;
   /// Searches within the limits that the user has given, or else as far as a fixed amount of work allows.
   [[nodiscard]] OwnershipVerdict on_paths(Doubt doubt, const task::Limits& given,
                                           const task::BoundKinds& accepted) const;

@@ -11,8 +11,9 @@ namespace {
 /// the store itself keeps the rule.
 class OwnershipProof final : ValueFlow {
  public:
-  OwnershipProof(const programs::Target& target, const Footprint& footprint)
-      : ValueFlow(target, footprint.roles), footprint_(footprint) {}
+  OwnershipProof(const programs::Target& target, const Footprint& footprint,
+                 const std::set<std::size_t>& owned)
+      : ValueFlow(target, footprint.roles), footprint_(footprint), owned_parameters_(owned) {}
 
   OwnershipDoubts doubts() && {
     const syntax::ExprId entry = program_[program_.entry].body;
@@ -49,6 +50,18 @@ class OwnershipProof final : ValueFlow {
     return {Kind::asserted, number, footprint_.of_object()};
   }
 
+  /// An owned node is as deep as those that its link leads to.
+  [[nodiscard]] AbstractObject unasserted(std::size_t slot, syntax::Type type) const {
+    if (!owned_parameters_.contains(slot) || footprint_.operands.size() != 1) return {Kind::foreign};
+    for (std::size_t n = 0; syntax::has_slot(program_, type.of, syntax::FieldSlot(n)); ++n) {
+      const syntax::FieldOf f = syntax::field_of(program_, type.of, syntax::FieldSlot(n));
+      if (const Depths depths = footprint_.behind({}, f);
+          syntax::field(program_, f).type.resolved == type && depths.changing >= 0)
+        return {Kind::part, 0, depths};
+    }
+    return {Kind::foreign};
+  }
+
   std::vector<AbstractObjects> operands() {
     std::vector<syntax::Type> types{{syntax::Type::Kind::object, program_.entry_owner}};
     if (!program_.has_this()) types[0] = {};
@@ -61,7 +74,7 @@ class OwnershipProof final : ValueFlow {
           std::ranges::find(asserted, syntax::LocalSlot(all.size()), &Footprint::Operand::slot);
       all.push_back(
           typed(it == asserted.end()
-                    ? AbstractObject{Kind::foreign}
+                    ? unasserted(all.size(), type)
                     : operand(static_cast<std::uint32_t>(it - asserted.begin()), it->path.size()),
                 type));
     }
@@ -178,6 +191,7 @@ class OwnershipProof final : ValueFlow {
   }
 
   const Footprint& footprint_;
+  const std::set<std::size_t>& owned_parameters_;
   std::set<std::tuple<syntax::ExprId, AbstractObject, Depths, AbstractObject>> stores_;
   std::set<std::tuple<AbstractObject, Owner, Depths>> owned_;
   std::set<std::pair<AbstractObject, Seen>> escaped_;
@@ -188,8 +202,9 @@ class OwnershipProof final : ValueFlow {
 
 }  // namespace
 
-OwnershipDoubts doubts_of_ownership(const programs::Target& target, const Footprint& footprint) {
-  return OwnershipProof(target, footprint).doubts();
+OwnershipDoubts doubts_of_ownership(const programs::Target& target, const Footprint& footprint,
+    const std::set<std::size_t>& owned) {
+  return OwnershipProof(target, footprint, owned).doubts();
 }
 
 }  // namespace heapsum::check

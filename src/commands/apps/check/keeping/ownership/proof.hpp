@@ -15,6 +15,8 @@ struct OwnershipDoubts {
   std::optional<syntax::ExprId> of_stale{};     // or an object that the invariant no longer reads
 };
 
-OwnershipDoubts doubts_of_ownership(const programs::Target& target, const Footprint& footprint);
+/// `owned` has the parameters that are parts of the receiver whenever the method writes the input. The first is 1.
+OwnershipDoubts doubts_of_ownership(const programs::Target& target, const Footprint& footprint,
+                                    const std::set<std::size_t>& owned);
 
 }  // namespace heapsum::check
