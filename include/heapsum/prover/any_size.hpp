@@ -24,6 +24,7 @@ struct SizeTask {
   std::set<syntax::ExprId> refusals_of_null{};  // failures that may occur if one of the next is null
   std::set<std::size_t> null_arguments{};       // the first parameter is 1
   std::optional<syntax::ExprId> only_at{};      // no other failure matters
+  bool has_lawful_elements = false;
   /// These return an empty string for what the source lacks.
   std::function<std::string(const std::string&)> name_of_variable{};
   std::function<std::string(syntax::FieldOf)> name_of_field{};

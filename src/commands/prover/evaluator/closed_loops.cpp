@@ -7,6 +7,7 @@
 
 #include "evaluator.hpp"
 #include "positions/counters.hpp"
+#include "positions/tail_calls.hpp"
 
 namespace heapsum::prover {
 
@@ -26,6 +27,7 @@ bool may_skip_printers(const syntax::Program& program, const syntax::Roles& role
 
 ByPositions& Evaluator::use_positions(const SizeTask& task) {
   numbers_.know_small_quotients();
+  if (task.has_lawful_elements) m_.objects.leave_out_covariant(task.roles.values);
   positions_.emplace(task, m_, numbers_, meter_).has_printers =
       may_skip_printers(program_, task.roles);
   return *positions_;
@@ -61,17 +63,59 @@ void Evaluator::closed_loop(State entry, ExprId head, const Body& body) {
                                                  std::views::transform(p.task.name_of_variable));
     using enum LoopToProve::Role;
     proved = p.loops.prove({{entry, variable_types(), trial, m_.tick()},
-                            p.is_assuming ? of_assumed_invariant : must_end,
+                            p.is_assuming ? of_assumed_invariant : asserted_ ? of_asserted_invariant : of_method,
                             names,
                             std::bind_front(&Evaluator::name_of_field, this),
                             run,
-                            drop});
+                            drop,
+                            p.endless.has_value()});
+    if (p.endless) p.endless = proved.endless;
     p.is_in_loop = false;
     if (!program_[stack_.back().method].is_library) p.sentences.try_emplace(head, proved.sentences);
   }
   if (proved.obstacle.empty()) return;
   p.obstacles[head] = proved.obstacle;
   refuse(entry, {kTrue, "a loop"}, head);
+}
+
+/// An implied invariant marks the nodes only to end on a cycle. Without its marks it goes round for ever, which counts as true for
+/// one about keys, and as false for one about the shape.
+Value Evaluator::tail_loop(State& s, ExprId first_call) {
+  ByPositions& p = *positions_;
+  const Target again{Target::Is::label, first_call}, out{Target::Is::end, first_call};
+  const ExprId body = program_[stack_.back().method].body;
+  const std::size_t from = flights_.size();
+  const Logs logs = s.logs;
+  if (p.implied && p.implied != syntax::Implied::tree) p.endless.emplace();
+  loop(s, body, [&](State& x) {
+    const std::size_t inside = flights_.size();
+    const Value v = eval(x, body);
+    if (p.implied) x.logs = logs;
+    fly(x, out, v);
+    land(x, inside, again);
+    if (p.implied) x.logs = logs;
+  });
+  if (std::optional<State> endless = std::exchange(p.endless, {})) fly(*endless, out, {kTrue});
+  return land(s, from, out);
+}
+
+/// The depth of a checker's own recursion does not count, so its tail calls are jumps.
+std::optional<Value> Evaluator::in_invariant(State& s, ExprId at, syntax::MethodId method,
+                                             const std::vector<Value>& values) {
+  ByPositions& p = *positions_;
+  if (const auto kind = syntax::implied_by(program_[method]); kind && !p.implied) {
+    p.implied = kind;
+    const Value holds = activate(s, at, method, values);
+    p.implied.reset();
+    return holds;
+  }
+  if (p.implied && program_[method].name.starts_with("clear-")) return Value{kTrue};  // TEMP
+  const auto [calls, is_new] = p.tail_calls.try_emplace(method);
+  if (is_new) calls->second = tail_calls_of(program_, method);
+  if (stack_.back().method != method || !calls->second.contains(at)) return {};
+  s.variables = values;
+  s.variables.resize(program_[method].locals);
+  return fly(s, {Target::Is::label, *calls->second.begin()});
 }
 
 void Evaluator::note_assumed(const State& s, ExprId assumption) {
@@ -96,6 +140,8 @@ std::optional<Value> Evaluator::by_role(State& s, ExprId at, syntax::MethodId me
   ByPositions& p = *positions_;
   const syntax::Roles& roles = p.task.roles;
   const syntax::Method& callee = program_[method];
+  if (const auto value = p.is_assuming || asserted_ ? in_invariant(s, at, method, values) : std::nullopt)
+    return value;
   // Its ghost fields only relate its facts to those of later reads, so without its writes less is assumed.
   if (p.is_in_loop && roles.facts.contains(method)) {
     const Logs before = s.logs;
@@ -128,7 +174,7 @@ std::optional<Value> Evaluator::on_set(State& s, syntax::MethodId method,
   const bool is_size = p.task.set_sizes.contains(method);
   if (!is_size && (role == p.task.roles.on_sets.end() || role->second == constructs)) return {};
   if (!p.sets)
-    p.sets = {m_.heap.add({.sort = kBool, .is_indexed = true, .is_ghost = true}),
+    p.sets = {m_.heap.add({.sort = kBool, .is_indexed = true, .is_ghost = true, .index = reference_in(kLongs)}),
               m_.heap.add({.sort = {false, kInts}, .is_ghost = true})};
   const Cell size{p.sets->second, values[1]};
   if (is_size) return m_.load(s, size);

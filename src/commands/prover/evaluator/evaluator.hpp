@@ -14,6 +14,7 @@
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/prover/any_size.hpp>
 #include <heapsum/syntax/block_order.hpp>
+#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/liveness.hpp>
 
 #include "contracts/quantifiers.hpp"
@@ -72,6 +73,9 @@ struct ByPositions {
   std::vector<Value> operands{};                         // of the entry, by slot
   std::map<syntax::MethodId, Symbol> signs{};
   std::optional<std::pair<ColumnId, ColumnId>> sets{};  // their members and their sizes
+  std::map<syntax::MethodId, std::set<syntax::ExprId>> tail_calls{};
+  std::optional<syntax::Implied> implied{};  // the kind of the implied invariant that runs
+  std::optional<State> endless{};            // the runs of its loop that go round a cycle
   bool is_assuming = false, is_in_loop = false, has_printers = false;
 };
 
@@ -249,6 +253,9 @@ class Evaluator {
 
   // closed_loops.cpp
   void closed_loop(State entry, ExprId head, const Body& body);
+  std::optional<Value> in_invariant(State& s, ExprId at, syntax::MethodId method,
+                                    const std::vector<Value>& values);
+  Value tail_loop(State& s, ExprId first_call);
   [[nodiscard]] std::string name_of_field(ColumnId column) const;
   void note_assumed(const State& s, ExprId assumption);
   void note_test(const State& s, ExprId at);

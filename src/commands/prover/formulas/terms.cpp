@@ -55,7 +55,7 @@ Term Terms::make(const Shape& shape, Sort sort, Time time) {
 
 Term Terms::number(Wide n) { return make({Op::number, n}, numbers(n, n)); }
 
-Term Terms::object(Wide n, Time time) { return make({Op::object, n}, numbers(n, n), time); }
+Term Terms::object(Wide n, Time time) { return make({Op::object, n}, reference_in({n, n}), time); }
 
 Symbol Terms::declare(Sort sort, Time time) {
   symbols_.emplace_back(sort, time);
@@ -96,7 +96,7 @@ Term Terms::choice(Term condition, Term a, Term b) {
   const Range range{std::min(x.sort.range.low, y.sort.range.low),
                     std::max(x.sort.range.high, y.sort.range.high)};
   return make({Op::choice, 0, {condition, a, b}},
-              {false, range, x.sort.is_nonzero && y.sort.is_nonzero});
+              {false, range, x.sort.is_nonzero && y.sort.is_nonzero, x.sort.is_reference || y.sort.is_reference});
 }
 
 Term Terms::equal(Term a, Term b, int depth) {

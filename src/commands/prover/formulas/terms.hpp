@@ -34,7 +34,10 @@ struct Sort {
   bool is_bool = false;
   Range range{};
   bool is_nonzero = false;
+  bool is_reference = false;  // null is the number 0, which has no such mark
 };
+
+inline Sort reference_in(Range range) { return {.range = range, .is_reference = true}; }
 inline constexpr Sort kBool{true};
 
 enum class Op : std::uint8_t {

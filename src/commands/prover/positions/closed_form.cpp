@@ -35,9 +35,8 @@ void ClosedForm::guess_sweeps() {
 
 void ClosedForm::give_up(ColumnId column) {
   const Column& of = m_.heap[column];
-  const Sort any_reference{false, {-loop_.time * kGap, kLastInput}};
   if (!columns_[column].free)
-    columns_[column].free = t_.declare(of.is_reference ? any_reference : of.sort, loop_.time);
+    columns_[column].free = t_.declare(of.is_reference ? any_reference(loop_.time) : of.sort, loop_.time);
 }
 
 std::vector<Value> ClosedForm::fixed_objects(ColumnId column) const {

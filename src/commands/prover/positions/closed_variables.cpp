@@ -49,7 +49,8 @@ Term modulus_in(Positions& p, const Place& place, Time loop) {
 }  // namespace
 
 ClosedForm::ClosedForm(const LoopUnderProof& loop, Positions& p) : loop_(loop), p_(p) {
-  for (const Place& place : changing_places(loop, p)) guess(parts_.emplace_back(place));
+  for (const Place& place : changing_places(loop, p)) parts_.emplace_back(place);
+  for (Part& part : parts_) guess(part);
   guess_derived();
   guess_sweeps();
 }
@@ -93,7 +94,15 @@ bool ClosedForm::guess_cursor(Part& part) {
     part.step = place.next == twice && twice != once ? 2 : 1;
   }
   if (best == 0) return false;
-  part.untried = courses_of(p_, loop_.entry.logs, part.link, {place.first.term, place.kinds});
+  Link link{part.link};
+  const auto is_used = [&](const Part& other) {
+    return &other != &part && occurs_in(t_, other.place.unknown, place.next);
+  };
+  if (best == 1 && std::ranges::none_of(parts_, is_used))
+    link.getter = [&t = t_, place](Term node) {
+      return Substitution(t, {{place.unknown, node}})(place.next);
+    };
+  part.untried = courses_of(p_, loop_.entry.logs, link, {place.first.term, place.kinds});
   std::ranges::reverse(part.untried);
   part.form = PartForm::cursor;
   give_up(part);

@@ -34,8 +34,26 @@ Term Positions::named(Term term) {
   return name;
 }
 
+std::function<Term(Term)> Positions::defined(std::function<Term(Term)> meaning) {
+  const Symbol symbol = t.declare(any_reference(m.now()), m.now());
+  meanings_.emplace(symbol, std::move(meaning));
+  return [this, symbol](Term argument) {
+    const Term name = t.apply(symbol, {argument});
+    t.add_fact(name, {t.equal(name, expanded(name))});
+    return name;
+  };
+}
+
+Term Positions::expanded(Term term) {
+  const Node node = t[term];
+  if (node.op != Op::apply) return term;
+  const auto meaning = meanings_.find(Symbol(static_cast<std::size_t>(node.constant)));
+  return meaning == meanings_.end() ? term : meaning->second(node.operands[0]);
+}
+
 std::vector<Term> Positions::solutions(Term term, Term variable, Term value) {
   if (term == variable) return {value};
+  term = expanded(term);
   if (!occurs_in(t, variable, term)) return {};
   const Node node = t[term];
   const auto [a, b, c] = node.operands;
@@ -94,7 +112,11 @@ Rule Positions::rule_of(Term variable, Term formula, std::function<Term(Term)> g
   }};
   const Term given = t.fresh({false, {-kMostSteps, kMostSteps}}, m.tick());
   std::map<std::pair<Symbol, std::size_t>, std::vector<Term>> inverses;
-  for (const Term term : subterms(t, formula, t[variable].time)) {
+  std::vector<Term> inside = subterms(t, formula, t[variable].time);
+  for (const Term term : std::vector(inside))
+    if (const Term meaning = expanded(term); meaning != term)
+      inside.append_range(subterms(t, meaning, t[variable].time));
+  for (const Term term : inside) {
     const Node node = t[term];
     if (node.op != Op::apply || numbers.operation_of(node) != nullptr) continue;
     const bool is_position =

@@ -21,6 +21,9 @@ class Positions {
   /// Returns a new symbol that equals the term, so that a read does not take the term apart.
   Term named(Term term);
 
+  /// Returns the same for a function from numbers to references.
+  std::function<Term(Term)> defined(std::function<Term(Term)> meaning);
+
   /// Guesses the values of `variable` for which `term` equals `value`.
   std::vector<Term> solutions(Term term, Term variable, Term value);
 
@@ -38,6 +41,10 @@ class Positions {
   std::vector<Term> solutions_of_sum(const Node& sum, Term variable, Term value);
   std::vector<Term> solutions_of_call(const Node& call, Term variable, Term value);
 
+  /// Returns the meaning of an application of a defined function, or else the term itself.
+  Term expanded(Term term);
+
+  std::map<Symbol, std::function<Term(Term)>> meanings_;
   std::map<Wide, Symbol> wraps_;  // by the highest number of the range
 };
 

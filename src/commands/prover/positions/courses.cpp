@@ -12,13 +12,13 @@ Course along(Positions& p, const Walk& walk, Term first) {
   Terms& t = p.t;
   if (first == walk.root.term || first == walk.next(walk.root.term)) {
     const Term start = t.number(first == walk.root.term ? 0 : 1);
-    return {[&t, &walk, start](Term steps) { return walk.at(t.sum(start, steps)); }, {walk.length}};
+    return {[&t, &walk, start](Term steps) { return walk.at(t.sum(start, steps)); }, {walk.length}, t.minus(walk.length, start)};
   }
   const Term start = walk.position_of(first);
   return {[&t, &walk, first, start](Term steps) {
             return t.choice(t.equal(steps, kZero), first, walk.at(t.sum(start, steps)));
           },
-          {walk.length, walk.at(start)}};
+          {walk.length, walk.at(start)}, t.minus(walk.length, start)};
 }
 
 // PROVE prove/runs                                           ours
@@ -29,10 +29,10 @@ class Runs {
  public:
   Runs(Positions& p, const Walk& walk, Wide direction) : p_(p), walk_(walk), direction_(direction) {}
 
-  Course course(const Logs& heap, ColumnId link, Value first) && {
-    const Heap::Changes written = p_.m.heap.changes(link, {}, heap);
+  Course course(const Logs& heap, const Link& link, Value first) && {
+    const Heap::Changes written = p_.m.heap.changes(link.column, {}, heap);
     const auto next = [&](Term node) {
-      return p_.m.heap.read(heap, {link, {node, first.kinds}}).term;
+      return link.getter ? link.getter(node) : p_.m.heap.read(heap, {link.column, {node, first.kinds}}).term;
     };
     for (const Cell& cell : written.cells) {
       const Term node = p_.named(cell.object.term), position = walk_.position_of(node);
@@ -50,11 +50,11 @@ class Runs {
       node = p_.named(t_.choice(t_.equal(node, kZero), kZero, next(last)));
       offset = run.end;
     }
-    Course all{{}, {walk_.length}};
-    all.node_after = [self = std::move(*this), first, node](Term steps) {
-      return steps == kZero ? first.term : self.node_after(steps, node);
-    };
-    return all;
+    const auto defined = p_.defined([self = std::move(*this), node](Term steps) {
+      return self.node_after(steps, node);
+    });
+    return {[defined, first](Term steps) { return steps == kZero ? first.term : defined(steps); },
+            {walk_.length}, offset};
   }
 
  private:
@@ -103,25 +103,35 @@ class Runs {
 };
 
 /// A sentinel before the first node belongs to the walk.
-Course on_new_walk(Positions& p, ColumnId link, Value first) {
+Course on_new_walk(Positions& p, const Link& link, Value first) {
   Value root = first;
-  if (const Node node = p.t[first.term]; p.m.heap.column_read_by(node) == link)
+  if (const Node node = p.t[first.term]; p.m.heap.column_read_by(node) == link.column && !link.getter)
     root.term = node.operands[0];
   return along(p, p.walks.emplace_back(p.m, p.solver, link, root), first.term);
 }
 
+/// Each value of a getter is null or a field of its node, so it leads through a finite input.
+bool stays_in_input(Positions& p, const Link& link) {
+  if (!link.getter) return true;
+  const Term node = p.t.fresh(any_reference(0), p.m.tick());
+  return std::ranges::all_of(p.t.cases_of(link.getter(node)), [&](Term next) {
+    return next == kZero ||
+           (p.m.heap.column_read_by(p.t[next]) && p.t[next].operands[0] == node);
+  });
+}
+
 }  // namespace
 
-std::vector<std::function<Course()>> courses_of(Positions& p, const Logs& heap, ColumnId link,
+std::vector<std::function<Course()>> courses_of(Positions& p, const Logs& heap, const Link& link,
                                                 Value first) {
-  const Heap::Changes written = p.m.heap.changes(link, {}, heap);
-  const bool is_of_input = log_of(heap, link) == Log{} && p.t[first.term].sort.range.low >= 0;
+  const Heap::Changes written = p.m.heap.changes(link.column, {}, heap);
+  const bool is_of_input = log_of(heap, link.column) == Log{} && p.t[first.term].sort.range.low >= 0;
   std::vector<std::function<Course()>> all;
   const auto add_runs = [&](const Walk& walk, Wide direction) {
     all.emplace_back([=, &p, &walk] { return Runs(p, walk, direction).course(heap, link, first); });
   };
   for (const Walk& walk : p.walks) {
-    if (walk.link != link) continue;
+    if (walk.link.column != link.column) continue;
     if (written.has_bulk) add_runs(walk, -1);
     if (is_of_input)
       all.emplace_back([&p, &walk, first] { return along(p, walk, first.term); });
@@ -129,9 +139,9 @@ std::vector<std::function<Course()>> courses_of(Positions& p, const Logs& heap, 
       add_runs(walk, 1);
   }
   for (const Walk& walk : p.walks)
-    if (walk.link != link && p.m.objects.common(walk.root.kinds, first.kinds) != Kinds{})
+    if (walk.link.column != link.column && p.m.objects.common(walk.root.kinds, first.kinds) != Kinds{})
       add_runs(walk, -1);
-  if (is_of_input) all.emplace_back([&p, link, first] { return on_new_walk(p, link, first); });
+  if (is_of_input && stays_in_input(p, link)) all.emplace_back([&p, link, first] { return on_new_walk(p, link, first); });
   return all;
 }
 

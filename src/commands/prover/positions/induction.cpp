@@ -22,10 +22,10 @@ Differences differences(const State& real, const GuessedState& guessed, Memory& 
       all.any = t.either(all.any, t.no(t.equal(real.variables.at(at).term, value.term)));
   }
   for (const ColumnId column : changed_columns(real, guessed.state)) {
-    const Value object{t.fresh({false, {-m.now() * kGap, kLastInput}, true}, m.now()),
-                       m.objects.every_kind()};
-    const Cell cell{column, object,
-                    m.heap[column].is_indexed ? t.fresh({false, kLongs}, m.now()) : kZero};
+    Sort any_object = any_reference(m.now());
+    any_object.is_nonzero = true;
+    const Cell cell{column, {t.fresh(any_object, m.now()), m.objects.every_kind()},
+                    m.heap[column].is_indexed ? t.fresh(m.heap[column].index, m.now()) : kZero};
     const Term is_same =
         t.equal(m.heap.read(real.logs, cell).term, m.heap.read(guessed.state.logs, cell).term);
     all.of_columns[column] = t.no(t.either(is_same, guessed.is_free(cell)));

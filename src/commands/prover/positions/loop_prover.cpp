@@ -68,7 +68,7 @@ class LoopProver::Attempt {
     }
     const Term goes_on = m_.paths.reached(back_);
     if (went_on_ != kNoTerm &&
-        p_.solver.refutes(t_.both(goes_on, t_.equal(n_, t_.number(kMostSteps - 1)))))
+        p_.solver.refutes(t_.both(goes_on, t_.at_most(t_.number(kEndless), n_))))
       return true;
     const auto falls = [&](Term before, Term after) {
       return p_.solver.refutes(t_.both(goes_on, t_.at_most(before, after)));
@@ -81,7 +81,17 @@ class LoopProver::Attempt {
     return false;
   }
 
+  /// Returns the state of a run that never leaves the loop.
+  [[nodiscard]] State endless() const {
+    State s = back_;
+    m_.paths.assume(s, t_.at_most(t_.number(kEndless), n_));
+    return s;
+  }
+
  private:
+  /// A loop that has more iterations than any walk has nodes counts as endless.
+  static constexpr Wide kEndless = kMostSteps / 2;
+
   struct Invariant {
     LoopGuess guess;
     Rule rule{};
@@ -125,6 +135,11 @@ class LoopProver::Attempt {
     t_.add_fact(n_, {rule.instance(t_.sum(n_, t_.number(-1)))});
     rule.anchor = n_;
     rule.points = turning_points();
+    // The history of an asserted invariant only bounds N. All that it could say of the nodes is known of the input.
+    if (task_.role >= LoopToProve::Role::of_asserted_invariant) rule.triggers.clear();
+    for (const ClosedForm::Part& part : form_.parts())
+      if (part.course.steps != kNoTerm)
+        rule.points.push_back(t_.floor(part.course.steps, part.step));
     rule.mentions = std::move(mentions);
     p_.solver.add(std::move(rule));
     return true;
@@ -138,7 +153,9 @@ class LoopProver::Attempt {
       if (test.op != Op::equal && test.op != Op::at_most) continue;
       auto [moving, fixed, unused] = test.operands;
       if (occurs_in(t_, j_, fixed)) std::swap(moving, fixed);
-      if (occurs_in(t_, j_, fixed) || t_[moving].op == Op::apply) continue;
+      // A number reaches the end of its type only if no other test has ended the loop.
+      const bool is_end_of_type = t_.is_constant(fixed) && (t_[fixed].constant >= INT32_MAX || t_[fixed].constant <= INT32_MIN);
+      if (occurs_in(t_, j_, fixed) || t_[moving].op == Op::apply || t_[moving].sort.is_reference || is_end_of_type) continue;
       for (const Term point : p_.solutions(moving, j_, fixed))
         for (const Term near : {point, t_.sum(point, t_.number(1))})
           if (!std::ranges::contains(all, near)) all.push_back(near);
@@ -175,7 +192,7 @@ class LoopProver::Attempt {
     while (!claims.empty()) {
       const Term all = std::ranges::fold_left(claims, kTrue, std::bind_front(&Terms::both, &t_));
       const auto model = p_.solver.model_of(t_.both(m_.paths.reached(s), t_.no(all)),
-                                            assumes_them ? premises() : std::vector<const Rule*>{});
+                                            assumes_them ? premises() : std::vector<const Rule*>{}, Instances::Depth::shallow);
       if (!model) return;
       const std::size_t before = claims.size();
       for (auto n = std::ssize(claims); n-- > 0;)
@@ -211,8 +228,9 @@ ProvedLoop LoopProver::prove(const LoopToProve& task) {
     if (end == Attempt::End::proved) {
       ProvedLoop proved{.sentences = attempt.conclude()};
       // An assumed invariant that does not end admits no input.
-      if (task.role == LoopToProve::Role::must_end && !attempt.ends())
+      if (!task.may_be_endless && task.role != LoopToProve::Role::of_assumed_invariant && !attempt.ends())
         proved.obstacle = "may not end";
+      if (task.may_be_endless) proved.endless = attempt.endless();
       return proved;
     }
     task.undo();

@@ -15,7 +15,7 @@
 namespace heapsum::prover {
 
 struct LoopToProve {
-  enum class Role : std::uint8_t { of_assumed_invariant, must_end };
+  enum class Role : std::uint8_t { of_assumed_invariant, of_method, of_asserted_invariant };
 
   LoopUnderProof loop;
   Role role;
@@ -24,11 +24,13 @@ struct LoopToProve {
   /// Evaluates an iteration whose exits and obligations count, until `undo` drops them.
   std::function<State(State)> iterate;
   std::function<void()> undo;
+  bool may_be_endless = false;
 };
 
 struct ProvedLoop {
   std::string obstacle{};  // it continues "the loop"; if there is one, the loop stays open
   std::vector<std::string> sentences{};
+  State endless{};  // if it may be
 };
 
 class LoopProver {

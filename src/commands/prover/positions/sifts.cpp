@@ -13,7 +13,8 @@ namespace heapsum::prover {
 
 namespace {
 
-constexpr Range kIterationsOfClause{0, INT32_MAX - 16};
+/// Within it, no index wraps around.
+constexpr Range kIterationsOfClause{0, Wide{2} << kBitsOfElements};
 
 /// Returns the reads of the input in the formula, of elements or of the fields of one object.
 std::vector<Term> input_reads(Term formula, bool are_elements, Memory& m) {

@@ -13,8 +13,7 @@ constexpr int kMostSurveys = 8;
 Place with_unknown(Place place, const LoopUnderProof& loop, Memory& m) {
   place.first = place.in(loop.entry, m);
   place.kinds = m.objects.joined(place.kinds, place.first.kinds);
-  const Sort any_reference{false, {-loop.time * kGap, kLastInput}};
-  place.unknown = m.t.fresh(place.is_reference ? any_reference : place.sort, loop.time);
+  place.unknown = m.t.fresh(place.is_reference ? any_reference(loop.time) : place.sort, loop.time);
   return place;
 }
 

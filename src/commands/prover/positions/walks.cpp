@@ -13,18 +13,18 @@ constexpr Sort kPositions{false, {0, kMostSteps / 4}};
 //   from   a link and a root in a finite input heap
 //   to     at(i), the node after i steps: L distinct nodes, and then null or one of them again
 //   also   the bound on L is only trusted, and each refutation says whether it needs it
-Walk::Walk(Memory& m, Instances& solver, ColumnId of_link, Value of_root)
-    : link(of_link),
+Walk::Walk(Memory& m, Instances& solver, Link of_link, Value of_root)
+    : link(std::move(of_link)),
       root(of_root),
       length(m.t.fresh(kPositions, 0)),
       m_(m),
-      at_(m.t.declare({false, {0, kLastInput}})),
+      at_(m.t.declare(any_reference(0))),
       position_(m.t.declare(kPositions)) {
   Terms& t = m.t;
   const Term last = at(length), is_input = t.at_most(kZero, root.term);
   for (const Term fact :
        {t.equal(at(kZero), t.choice(is_input, root.term, kZero)),
-        t.equal(position_of(kZero), length), t.either(t.equal(last, kZero), has(last)),
+        t.either(t.equal(last, kZero), has(last)),
         t.implies(solver.bound(), t.at_most(length, t.number(Wide{1} << kBitsOfElements)))})
     t.add_fact(length, {fact});
   const auto shifted = [&t](Wide by) {
@@ -38,20 +38,23 @@ Term Walk::has(Term node) const {
   Terms& t = m_.t;
   if (t[node].sort.range.high <= 0) return kFalse;
   const Term position = position_of(node);
-  return t.both(t.less(position, length), t.equal(at(position), node));
+  return t.both(t.no(t.equal(node, kZero)),
+ t.both(t.less(position, length), t.equal(at(position), node)));
 }
 
 Term Walk::next(Term node) const {
+  if (link.getter) return link.getter(node);
   const Kinds inputs = m_.objects.only(m_.objects.every_kind(), Source::input);
-  return m_.heap.read(Logs{}, {link, {node, inputs}}).term;
+  return m_.heap.read(Logs{}, {link.column, {node, inputs}}).term;
 }
 
 Term Walk::distinct_at(Term position) const {
   Terms& t = m_.t;
   const Term node = at(position), last = at(length), is_null = t.equal(node, kZero);
   const Term is_first_visit = t.both(t.no(is_null), t.equal(position_of(node), position));
-  const Term is_on_cycle =
-      t.both(t.at_most(position_of(last), position_of(node)), t.less(position_of(node), length));
+  const Term is_on_cycle = t.both(
+      t.no(is_null),
+      t.both(t.at_most(position_of(last), position_of(node)), t.less(position_of(node), length)));
   const Term is_beyond = t.choice(t.equal(last, kZero), is_null, is_on_cycle);
   return t.implies(t.at_most(kZero, position),
                    t.choice(t.less(position, length), is_first_visit, is_beyond));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 
 #include "solver/instances.hpp"
 #include "state/memory.hpp"
@@ -12,10 +13,17 @@ namespace heapsum::prover {
 /// No run is followed for more iterations, and no heap has more nodes.
 inline constexpr Wide kMostSteps = Wide{1} << 64;
 
+/// How a cursor moves on: by a field, perhaps through a getter.
+struct Link {
+  ColumnId column;
+  /// Returns the node after this one, which is not null. Without it, that is the value of the field.
+  std::function<Term(Term)> getter{};
+};
+
 class Walk {
  public:
-  /// Adds the facts of the walk to the solver.
-  Walk(Memory& m, Instances& solver, ColumnId link, Value root);
+  /// Adds the facts of the walk to the solver. Requires: a getter returns null or a field of its node in the input.
+  Walk(Memory& m, Instances& solver, Link link, Value root);
   Walk(const Walk&) = delete;
   Walk& operator=(const Walk&) = delete;
 
@@ -29,7 +37,7 @@ class Walk {
     return node.op == Op::apply && node.constant == at_.value;
   }
 
-  const ColumnId link;
+  const Link link;
   const Value root;
   const Term length;  // the number of its distinct nodes
 

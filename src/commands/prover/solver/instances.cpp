@@ -2,7 +2,6 @@
 #include "instances.hpp"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <unordered_map>
@@ -20,26 +19,29 @@ namespace heapsum::prover {
 //   also   the terms of an instance trigger the next generation, whether or not it was added
 class Instances::Query {
  public:
-  Query(Instances& owner, std::span<const Rule* const> premises) : o_(owner), z3_(*owner.z3_) {
+  Query(Instances& owner, std::span<const Rule* const> premises, Depth depth) : o_(owner), z3_(*owner.z3_), candidates_(std::to_underlying(depth)) {
     solver_.set("smt.relevancy", 0U);
+    if (const char* e = getenv("ZP")) { std::istringstream in(e); for (std::string k, v; in >> k >> v;) { if (v == "true" || v == "false") solver_.set(k.c_str(), v == "true"); else solver_.set(k.c_str(), unsigned(std::stoul(v))); } }  // TRACE
     for (const Rule& rule : o_.rules_) offer(rule);
     for (const Rule* rule : premises) offer(*rule);
   }
 
   std::optional<Model> model_of(Term formula) {
+    solver_.add(!z3_.is_allocated(z3_.object(0)));
     assume(formula, 0);
     z3::expr_vector with_bound(z3_.context());
     with_bound.push_back(z3_.translated(o_.bound_));
     if (auto model = refined(with_bound)) return model;
+    if (const char* e = getenv("DUMP")) { std::ofstream(e) << solver_.to_smt2(); std::cerr << solver_.statistics() << "\n"; }  // TRACE
     if (!o_.needs_bound_ && !solver_.unsat_core().empty())
-      o_.needs_bound_ = refined(z3::expr_vector(z3_.context())).has_value();
+      o_.needs_bound_ = z3_.has_model(solver_, z3::expr_vector(z3_.context()));
     return {};
   }
 
   std::size_t rounds = 0, added_ = 0;
 
  private:
-  static constexpr std::size_t kGenerations = 5, kMostInstances = 600, kMostCandidates = 4000;
+  static constexpr std::size_t kMostInstances = 600, kMostCandidates = 4000;
 
   struct Candidate {
     const Rule* rule;
@@ -67,7 +69,7 @@ class Instances::Query {
 
   void suggest(const Rule& rule, const std::vector<Term>& values, std::size_t generation) {
     for (const Term value : values)
-      if (generation < kGenerations && suggested_.emplace(&rule, value).second)
+      if (generation < candidates_.size() && suggested_.emplace(&rule, value).second)
         candidates_.at(generation).push_back({&rule, value});
   }
 
@@ -109,7 +111,7 @@ class Instances::Query {
   /// Of the candidates that have one value in the model, it tries only the first.
   bool add_violated(ModelValues& model) {
     std::set<std::pair<const Rule*, Wide>> tried;
-    for (std::size_t generation = 0; generation < kGenerations; ++generation) {
+    for (std::size_t generation = 0; generation < candidates_.size(); ++generation) {
       std::vector<Term> violated, satisfied;
       for (Candidate& c : candidates_.at(generation)) {
         if (c.is_added || !tried.emplace(c.rule, model.of(c.value)).second) continue;
@@ -119,6 +121,7 @@ class Instances::Query {
       }
       for (const Term instance : violated) assume(instance, generation + 1);
       added_ += violated.size();
+      if (getenv("TRACE") && !violated.empty()) fmt::print(stderr, " g{}:{}@{}k", generation, violated.size(), (40000000 - o_.meter_.solver_work()) / 1000);  // TRACE
       if (!violated.empty()) return true;
       for (const Term instance : satisfied)
         if (suggested_.size() < kMostCandidates) meet(instance, generation + 1);
@@ -127,27 +130,27 @@ class Instances::Query {
   }
 
   Instances& o_;
-  Translation& z3_;
+  ReferenceTranslation& z3_;
   z3::solver solver_ = z3_.new_solver();
   std::unordered_map<Term, std::vector<const Rule*>> anchored_;
   std::unordered_map<Symbol, std::vector<std::pair<const Rule*, const Rule::Trigger*>>> triggers_;
   std::unordered_map<Symbol, std::vector<std::pair<Term, std::size_t>>> applications_;
   std::unordered_set<Term> met_{kNoTerm};
   std::set<std::pair<const Rule*, Term>> suggested_;
-  std::array<std::vector<Candidate>, kGenerations> candidates_;
+  std::vector<std::vector<Candidate>> candidates_;  // by generation
 };
 
 Instances::Instances(Terms& terms, Meter& meter)
-    : t_(terms), meter_(meter), z3_(std::make_unique<Translation>(terms, meter)) {}
+    : t_(terms), meter_(meter), z3_(std::make_unique<ReferenceTranslation>(terms, meter)) {}
 
 Instances::~Instances() = default;
 
 std::optional<Instances::Model> Instances::model_of(Term formula,
-                                                    std::span<const Rule* const> premises) {
+                                                    std::span<const Rule* const> premises, Depth depth) {
   if (formula == kFalse) return {};
   try {
     const auto t0 = std::chrono::steady_clock::now(); const auto w0 = meter_.solver_work();  // TRACE
-    Query query(*this, premises);
+    Query query(*this, premises, depth);
     auto model = query.model_of(formula);
     if (getenv("TRACE")) fmt::print(stderr, "  query {} rounds {} instances {} work {} ms {} terms {}\n", model ? "SAT" : "unsat", query.rounds, query.added_, w0 - meter_.solver_work(), std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - t0).count(), t_.size());  // TRACE
     return model;

@@ -16,7 +16,7 @@
 
 namespace heapsum::prover {
 
-class Translation;
+class ReferenceTranslation;
 
 /// A fact about all values of one number.
 struct Rule {
@@ -44,8 +44,12 @@ class Instances {
 
   void add(Rule rule) { rules_.push_back(std::move(rule)); }
 
+  /// The generations of instances that a query tries.
+  enum class Depth : std::uint8_t { shallow = 2, full = 5 };
+
   /// `premises` hold in this query alone.
-  std::optional<Model> model_of(Term formula, std::span<const Rule* const> premises = {});
+  std::optional<Model> model_of(Term formula, std::span<const Rule* const> premises = {},
+                                Depth depth = Depth::full);
   bool refutes(Term formula, std::span<const Rule* const> premises = {}) {
     return !model_of(formula, premises);
   }
@@ -59,7 +63,7 @@ class Instances {
 
   Terms& t_;
   Meter& meter_;
-  std::unique_ptr<Translation> z3_;
+  std::unique_ptr<ReferenceTranslation> z3_;
   std::deque<Rule> rules_;
   const Term bound_ = t_.fresh(kBool, 0);
   bool needs_bound_ = false;

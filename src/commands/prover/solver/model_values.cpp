@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model_values.hpp"
 
-#include <span>
+#include <ranges>
 #include <string_view>
 
 namespace heapsum::prover {
@@ -33,14 +33,17 @@ Wide ModelValues::computed(const Node& node) {
   const auto [a, b, c] = node.operands;
   switch (node.op) {
     case Op::truth:
-    case Op::number:
-    case Op::object: return node.constant;
-    case Op::apply: return applied(node);
+    case Op::number: return node.constant;
+    case Op::object:
+    case Op::apply: return asked(node);
     case Op::negation: return 1 - of(a);
     case Op::conjunction: return of(a) == 0 ? 0 : of(b);
     case Op::choice: return of(of(a) != 0 ? b : c);
     case Op::equal: return of(a) == of(b) ? 1 : 0;
-    case Op::at_most: return of(a) <= of(b) ? 1 : 0;
+    case Op::at_most:
+      if (a != kZero && b != kZero && (t_[a].sort.is_reference || t_[b].sort.is_reference))
+        return asked(node);
+      return of(a) <= of(b) ? 1 : 0;
     case Op::sum: return of(a) + of(b);
     case Op::product: return of(a) * node.constant;
     case Op::floor: return of(a) / node.constant - (of(a) % node.constant < 0 ? 1 : 0);
@@ -48,16 +51,28 @@ Wide ModelValues::computed(const Node& node) {
   std::unreachable();
 }
 
-Wide ModelValues::applied(const Node& node) {
+Wide ModelValues::asked(const Node& node) {
   std::array<Wide, 3> values{};
-  std::size_t arity = 0;
-  for (const Term operand : node.operands)
-    if (operand != kNoTerm) values.at(arity++) = of(operand);
-  const auto [at, is_new] = applications_.try_emplace({node.constant, values});
+  for (const auto [value, operand] : std::views::zip(values, node.operands))
+    if (operand != kNoTerm) value = 2 * of(operand) + (t_[operand].sort.is_reference ? 1 : 0);
+  const auto [at, is_new] = answers_.try_emplace({node.op, node.constant, values});
   if (!is_new) return at->second;
   z3::expr_vector arguments(z3_.context());
-  for (const Wide value : std::span(values).first(arity)) arguments.push_back(z3_.numeral(value));
-  return at->second = wide_of(model_.eval(z3_.built(node, arguments), true));
+  for (const Term operand : node.operands) {
+    if (operand == kNoTerm) continue;
+    const auto known = t_[operand].sort.is_reference ? references_.find(of(operand)) : references_.end();
+    arguments.push_back(known != references_.end() ? known->second : z3_.numeral(of(operand)));
+  }
+  return at->second = number_of(model_.eval(z3_.built(node, arguments), true));
+}
+
+Wide ModelValues::number_of(const z3::expr& value) {
+  if (value.is_bool() || value.is_int()) return wide_of(value);
+  const auto [at, is_new] = numbers_.try_emplace(value.id(), numbers_.size());
+  if (!is_new) return at->second;
+  if (model_.eval(z3_.is_allocated(value), true).is_true()) at->second = -at->second;
+  references_.emplace(at->second, value);
+  return at->second;
 }
 
 }  // namespace heapsum::prover

@@ -49,8 +49,8 @@ void Translation::add_facts(std::vector<Term> waiting, z3::solver& solver) {
     meter_.spend_in_solver(kWorkOfTerm);
     const Node node = t_[term];
     waiting.insert(waiting.end(), node.operands.begin(), node.operands.end());
-    if (node.op == Op::apply && !node.sort.is_bool)
-      add_range(translated(term), node.sort, solver);
+    if ((node.op == Op::apply && !node.sort.is_bool) || node.op == Op::object)
+      add_range(translated(term), node, solver);
     for (const Fact& fact : t_.facts_of(term)) {
       const auto known = settled.find(fact.guess);
       if (known != settled.end() && !known->second) continue;
@@ -62,14 +62,18 @@ void Translation::add_facts(std::vector<Term> waiting, z3::solver& solver) {
   }
 }
 
-void Translation::add_range(const z3::expr& e, Sort sort, z3::solver& solver) {
+void Translation::add_range(const z3::expr& e, const Node& node, z3::solver& solver) {
+  if (node.op == Op::object) return;
+  const Sort sort = node.sort;
   solver.add(numeral(sort.range.low) <= e);
   solver.add(e <= numeral(sort.range.high));
   if (sort.is_nonzero && sort.range.low <= 0) solver.add(e != 0);
 }
 
 z3::expr Translation::fresh_literal() { return context().bool_const(fmt::format("c{}", ++literals_).c_str()); }
-z3::expr Translation::numeral(Wide n) { return context().int_val(fmt::format("{}", n).c_str()); }
+z3::expr Translation::numeral(Wide n) {
+  if (const auto small = static_cast<std::int64_t>(n); small == n) return context().int_val(small);
+  return context().int_val(fmt::format("{}", n).c_str()); }
 
 z3::expr Translation::translated(Term root) {
   for (std::vector<Term> waiting{root}; !waiting.empty();) {

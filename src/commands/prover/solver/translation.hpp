@@ -23,6 +23,9 @@ class Translation {
   static constexpr std::uint64_t kWorkOfTerm = 10;
 
   Translation(const Terms& terms, Meter& meter) : t_(terms), meter_(meter) {}
+  Translation(const Translation&) = delete;
+  Translation& operator=(const Translation&) = delete;
+  virtual ~Translation() = default;
 
   /// The earlier solver gets no more facts.
   z3::solver new_solver();
@@ -34,14 +37,16 @@ class Translation {
   z3::expr fresh_literal();
   z3::expr numeral(Wide n);
   z3::expr translated(Term root);
-  z3::expr built(const Node& node, const z3::expr_vector& of);
+  virtual z3::expr built(const Node& node, const z3::expr_vector& of);
 
   /// The guesses that are known to hold or to be broken. The facts of a broken one are left out.
   std::unordered_map<Term, bool> settled{{kTrue, true}};
 
- private:
-  void add_range(const z3::expr& e, Sort sort, z3::solver& solver);
+ protected:
+  /// Adds what the sort of a symbol or an object says of it.
+  virtual void add_range(const z3::expr& e, const Node& node, z3::solver& solver);
 
+ private:
   const Terms& t_;
   Meter& meter_;
   std::optional<solver::Context> context_;

@@ -9,7 +9,7 @@ namespace heapsum::prover {
 
 ColumnId Heap::add(Column column) {
   inputs_.push_back(t_.declare(column.is_reference
-                                   ? Sort{false, {column.sort.is_nonzero ? 1 : 0, kLastInput}}
+                                   ? reference_in({column.sort.is_nonzero ? 1 : 0, kLastInput})
                                    : column.sort));
   if (column.first.term == kNoTerm) column.first = {column.sort.is_bool ? kFalse : kZero};
   columns_.push_back(std::move(column));
@@ -81,7 +81,7 @@ void Heap::forget(Logs& logs, ColumnId column, std::vector<Region> regions, Time
                   Term is_inside) {
   const Column& of = (*this)[column];
   const Symbol now =
-      t_.declare(of.is_reference ? Sort{false, {-loop * kGap, kLastInput}} : of.sort, loop);
+      t_.declare(of.is_reference ? any_reference(loop) : of.sort, loop);
   append(logs, column, Forgotten{std::move(regions), loop, is_inside, now});
 }
 

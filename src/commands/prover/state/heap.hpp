@@ -28,6 +28,7 @@ struct Column {
   Sort sort{};  // of references only is_nonzero counts, and only for the input
   bool is_reference = false, is_indexed = false, is_ghost = false;
   Use use = Use::data;
+  Sort index{false, kInts};
   Value first{};  // in a new object; in an input too, if the column is a ghost
   std::function<Kinds(Kinds holders)> inputs{};             // what a reference of the input may be
   std::function<void(Term holder, Term value)> on_input{};  // adds facts about a value of the input

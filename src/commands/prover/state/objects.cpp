@@ -13,12 +13,16 @@ namespace {
 
 /// Returns the classes of the objects that some reference of the input may be the first to have.
 std::set<ClassId> classes_of_input(const syntax::Program& program,
-                                   const std::set<ClassId>& initialised) {
+                                   const std::set<ClassId>& initialised, const std::set<ClassId>& not_covariant = {}) {
   std::vector<ClassId> waiting;
   std::set<ClassId> types, all;
   const auto add = [&](syntax::Type type) {
     if (type.kind != syntax::Type::Kind::object || !types.insert(type.of).second) return;
-    std::ranges::copy(program[type.of].concrete, std::back_inserter(waiting));
+    std::ranges::copy_if(program[type.of].concrete, std::back_inserter(waiting), [&](ClassId of) {
+      return of == type.of || !syntax::is_array(program, of) ||
+             syntax::element_type(program, of).kind != syntax::Type::Kind::object ||
+             !not_covariant.contains(syntax::element_type(program, of).of);
+    });
   };
   if (program.has_this()) waiting.push_back(program.entry_owner);
   if (program.string) waiting.push_back(*program.string);
@@ -98,9 +102,18 @@ Kinds Objects::every_kind() {
   return kinds(std::move(all));
 }
 
+void Objects::leave_out_covariant(const std::set<ClassId>& values) {
+  const std::set declared = classes_of_input(program_, {}, values);
+  std::ranges::copy_if(values, std::inserter(left_out_, left_out_.end()), [&](ClassId of) {
+    return !declared.contains(of) && of_input_.erase(of) > 0;
+  });
+  inputs_.clear();
+}
+
 /// :never-as restricts only the reference that has an object first. Any other may be an alias of that one.
 Kinds Objects::inputs(syntax::Type type) {
   if (type.kind != syntax::Type::Kind::object) return {};
+  if (left_out_.contains(type.of)) return inputs({type.kind, program_.object.value()});
   const auto [at, is_new] = inputs_.try_emplace(type.of);
   if (!is_new) return at->second;
   std::vector<Kind> all = (*this)[only(subtypes(type.of), Source::input)];
@@ -123,9 +136,8 @@ Value Objects::blank() {
 }
 
 Sort Objects::references(Kinds kinds, Time time) {
-  return {false,
-          {only(kinds, Source::allocated) == Kinds{} ? 0 : -time * kGap,
-           only(kinds, Source::input) == Kinds{} ? 0 : kLastInput}};
+  return reference_in({only(kinds, Source::allocated) == Kinds{} ? 0 : -time * kGap,
+                       only(kinds, Source::input) == Kinds{} ? 0 : kLastInput});
 }
 
 Value Objects::typed(Term term, Kinds kinds, Term condition) {

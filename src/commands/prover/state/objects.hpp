@@ -21,6 +21,8 @@ namespace heapsum::prover {
 
 inline constexpr Wide kGap = Wide{1} << 24, kLastInput = Wide{1} << 30;
 
+inline Sort any_reference(Time time) { return reference_in({-time * kGap, kLastInput}); }
+
 /// `stored` only marks a class that is there as `input` too: the program knew the object's type when it stored it.
 enum class Source : std::uint8_t { input, allocated, stored };
 
@@ -56,6 +58,8 @@ class Objects {
   /// Returns all kinds of the class and of its subtypes.
   Kinds subtypes(syntax::ClassId of);
   Kinds every_kind();
+  /// Takes classes that a lawful element stands for. Those that the input has only in an array of a subtype become such elements.
+  void leave_out_covariant(const std::set<syntax::ClassId>& values);
   /// Returns what an input of the type may be.
   Kinds inputs(syntax::Type type);
 
@@ -88,7 +92,7 @@ class Objects {
 
   const syntax::Program& program_;
   Terms& t_;
-  const std::set<syntax::ClassId> of_input_;
+  std::set<syntax::ClassId> of_input_, left_out_;
   const Symbol class_of_;
   std::map<std::vector<Kind>, Kinds> index_;
   std::vector<const std::vector<Kind>*> sets_;

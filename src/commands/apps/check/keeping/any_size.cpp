@@ -24,7 +24,7 @@ namespace {
 using OpenOfSize = prover::SizeProof::Open;
 
 ProofWork work_of_positions(const task::Task& task) {
-  constexpr std::uint64_t kSteps = 6'000'000, kSolverWork = 20'000'000, kTimesWork = 8;
+  constexpr std::uint64_t kSteps = 6'000'000, kSolverWork = 40'000'000, kTimesWork = 8;
   prover::Limits limits{kSteps, kSolverWork, task.settings.budget.until(task.deadline)};
   limits.budget.account = nullptr;
   return {limits, task.settings.budget.max_work.transform([&](Work most) {
@@ -32,9 +32,10 @@ ProofWork work_of_positions(const task::Task& task) {
           })};
 }
 
-prover::SizeTask size_task(const syntax::Program& program, const syntax::Roles& roles,
+prover::SizeTask size_task(const task::Task& of, const syntax::Roles& roles,
                            const report::FrontEnd& source) {
-  prover::SizeTask task{program, roles};
+  const syntax::Program& program = of.program();
+  prover::SizeTask task{.program = program, .roles = roles, .has_lawful_elements = task::shown_options(of).has_lawful_elements};
   task.name_of_variable = [&](const std::string& name) {
     return program.temporaries.contains(name) ? "" : source.variable_name(name);
   };
@@ -48,8 +49,11 @@ prover::SizeTask size_task(const syntax::Program& program, const syntax::Roles& 
 
 bool has_written_recursion(const syntax::Program& program) {
   const syntax::CallGraph code(program);
+  std::set<syntax::MethodId> implied;
+  for (const syntax::MethodId m : syntax::implied_invariants(program))
+    implied.merge(code.reached(program[m].body));
   return std::ranges::any_of(code.reached(program[program.entry].body), [&](syntax::MethodId m) {
-    return !program[m].is_library && code.is_recursive(m);
+    return !program[m].is_library && !implied.contains(m) && code.is_recursive(m);
   });
 }
 
@@ -91,7 +95,7 @@ void prove_by_positions(const task::Task& task, const unfold::TreeTask& known, K
                         BeyondBounds& into) {
   const auto source = task.target.front_end();
   const syntax::Roles roles = source->roles();
-  prover::SizeTask subject = size_task(task.program(), roles, *source);
+  prover::SizeTask subject = size_task(task, roles, *source);
   if (kept == KeptBy::effects) subject.invariants = prover::Rules::Invariants::only_assumed;
   subject.null_arguments = {std::from_range, known.null_arguments};
   for (const auto& [at, refusal] : known.refusals)
@@ -105,6 +109,8 @@ void prove_by_positions(const task::Task& task, const unfold::TreeTask& known, K
   if (proof.needs_bound)
     trusted.insert({"bounded-sizes", fmt::format("no list or array ever holds more than 2^{} elements",
                                                  prover::kBitsOfElements)});
+  // A recursion that is no loop is the matter of the proof on trees, and so is the reason.
+  if (into.any_size && proof.open && proof.open->what == OpenOfSize::What::unsupported) return;
   verdict::Proved& evidence = into.any_size.emplace(verdict::Proved::By::any_size, bool(proof.open));
   if (!proof.open) {
     evidence.open = refusals_of(known);
@@ -126,21 +132,24 @@ void prove_by_positions(const task::Task& task, const unfold::TreeTask& known, K
 void prove_for_every_size(const task::Task& task, const verdict::Table& searched, KeptBy kept,
                           BeyondBounds& into) {
   const syntax::Program& program = task.program();
-  if (syntax::keeps_invariants(program) && !task.input && program.by_contract.empty() &&
-      !has_written_recursion(program))
+  const bool is_recursive = has_written_recursion(program);
+  const auto try_trees = [&] {
+    std::optional<verdict::Proved> proof = pass::kTrees.runs() ? proof_on_trees(task, searched) : std::nullopt;
+    if (proof && (!into.any_size || !proof->has_given_up)) into.any_size = std::move(proof);
+    into.by_size.writes_only_tree = into.is_of_any_size();
+  };
+  if (is_recursive) try_trees();
+  if (into.is_of_any_size()) return;
+  if (syntax::keeps_invariants(program) && !task.input && program.by_contract.empty())
     if (const auto known = with_known_failures(program, searched); known && pass::kPositions.runs())
       prove_by_positions(task, *known, kept, into);
-  if (into.is_of_any_size() || !pass::kTrees.runs()) return;
-  std::optional<verdict::Proved> on_trees = proof_on_trees(task, searched);
-  if (!on_trees || (into.any_size && on_trees->has_given_up)) return;
-  into.any_size = std::move(on_trees);
-  into.by_size.writes_only_tree = into.is_of_any_size();
+  if (!is_recursive && !into.is_of_any_size()) try_trees();
 }
 
 bool is_never_reached(const task::Task& task, const syntax::Roles& roles, syntax::ExprId at) {
   if (has_written_recursion(task.program()) || !pass::kPositions.runs()) return false;
   const auto source = task.target.front_end();
-  prover::SizeTask subject = size_task(task.program(), roles, *source);
+  prover::SizeTask subject = size_task(task, roles, *source);
   subject.invariants = prover::Rules::Invariants::only_assumed;
   subject.only_at = at;
   const prover::SizeProof proof = prover::prove_by_positions(subject, work_of_positions(task).limits());
