@@ -2,7 +2,7 @@
 // The code of assumed invariants: which collections stay private to it, and whether it changes anything else.
 //
 // A collection is private if the code allocates it empty, keeps it in local variables and parameters that hold no other kind of value,
-// and only calls the methods below on it. The elements of a private set have the hashCode of Object.
+// and only calls the methods below on it. The elements of a private set have the hashCode and the equals of Object.
 #pragma once
 
 #include <heapsum/analysis/calls.hpp>

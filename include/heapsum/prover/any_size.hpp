@@ -28,7 +28,6 @@ struct SizeTask {
   /// These return an empty string for what the source lacks.
   std::function<std::string(const std::string&)> name_of_variable{};
   std::function<std::string(syntax::FieldOf)> name_of_field{};
-  std::set<syntax::MethodId> set_sizes{};
 };
 
 struct SizeProof {

@@ -28,6 +28,9 @@ inline constexpr const char* kHintForNoTree =
 std::optional<Implied> implied_by(std::string_view method);
 inline std::optional<Implied> implied_by(const Method& method) { return implied_by(method.name); }
 
+/// It is the second walk of an implied invariant, which removes the marks of the first.
+bool only_clears_marks(const Method& method);
+
 /// Returns what the implied invariant says, as a phrase: "a tree along left and right".
 std::string meaning_of(const Program& program, MethodId implied);
 

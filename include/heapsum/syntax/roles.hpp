@@ -73,6 +73,7 @@ struct Roles {
   enum class OnSet : std::uint8_t { constructs, adds, contains };
   std::set<ClassId> sets{};
   std::map<MethodId, OnSet> on_sets{};
+  std::set<MethodId> set_sizes{};
   /// The mask of the only comparator of the input. All its bits may be taken as set, since the ranks are arbitrary.
   std::optional<FieldOf> full_mask{};
 

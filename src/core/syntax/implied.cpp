@@ -18,6 +18,7 @@ namespace heapsum::syntax {
 namespace {
 
 constexpr std::string_view kMetField = "met-by-walk!";
+constexpr std::string_view kClearPrefix = "clear-";
 
 Class& class_to_extend(Program& program, const std::string& name) {
   return *std::ranges::find(program.classes, name, &Class::name);
@@ -39,6 +40,10 @@ std::optional<Implied> implied_by(std::string_view method) {
   for (const Implied kind : {Implied::tree, Implied::keys, Implied::elements, Implied::sentinel})
     if (method.starts_with(implied_name(kind))) return kind;
   return std::nullopt;
+}
+
+bool only_clears_marks(const Method& method) {
+  return method.name.starts_with(kClearPrefix) && implied_by(method.name.substr(kClearPrefix.size()));
 }
 
 std::string meaning_of(const Program& program, MethodId implied) {
@@ -180,7 +185,7 @@ Implier::Names Implier::add_walks(const Walk& walk) {
                       .where = where_,
                       .is_ghost = true});
   const std::string name = implied_name(walk.kind), visit = "visit-" + name,
-                    clear = "clear-" + name;
+                    clear = std::string(kClearPrefix) + name;
   std::string is_end = "(n = null)", visits, clears, whole;
   if (descent_.end) is_end += fmt::format(" (n = {})", read(*descent_.end, "this", of));
   for (const FieldOf& link : descent_.links) {

@@ -63,7 +63,9 @@ bool has_identity_hash(Code& code, const MethodPlace& in, Def def) {
   if (!type || type->is_array() || !code.is_own(type->class_name)) return false;
   return std::ranges::all_of(code.subtypes(std::string(type->class_name)), [&](const Klass* k) {
     const auto hash = code.hierarchy().method(k->name, "hashCode", "()I");
-    return !k->is_interface() && hash && hash->owner->name == classfile::kObject;
+    const auto equals = code.hierarchy().method(k->name, "equals", "(Ljava/lang/Object;)Z");
+    return !k->is_interface() && hash && hash->owner->name == classfile::kObject && equals &&
+           equals->owner->name == classfile::kObject;
   });
 }
 

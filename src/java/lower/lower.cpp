@@ -247,9 +247,10 @@ std::optional<Result<OnDemand, std::string>> lowered(classfile::ClassPath& class
     const bool is_recursion = place && !place.value().method->flags.is_static() &&
                               !place.value().method->type->parameters.empty();
     if ((!place || is_recursion) && parts(invariant).descriptor.empty())
-      if (const auto plain = find_entry(world, invariant + "()Z");
-          plain && !plain.value().method->flags.is_static())
-        place = plain;
+      for (const char* descriptor : {"()Z", "()V"})
+        if (const auto plain = find_entry(world, invariant + descriptor);
+            plain && !plain.value().method->flags.is_static())
+          place = plain;
     if (!place) return Failure{place.error()};
     invariants.add(place.value());
     assumed.push_back(world.entry.asked(place.value(), parts(invariant).of));

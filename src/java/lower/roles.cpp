@@ -212,6 +212,7 @@ class RoleFinder {
     if (m.kind != syntax::Method::Kind::of_class || !roles_.foreign.contains(id)) return;
     if (is_of_set && m.name.starts_with("light-add")) roles_.on_sets.emplace(id, adds);
     if (is_of_set && m.name.starts_with("light-contains")) roles_.on_sets.emplace(id, contains);
+    if (is_of_set && m.name.starts_with("light-size")) roles_.set_sizes.insert(id);
     const MethodRole role = role_by_name(m.name);
     if (role == MethodRole::of_enum) roles_.resolvers.insert(id);
     if (role == MethodRole::same_value && m.parameters.size() == 2)

@@ -109,7 +109,7 @@ std::optional<Value> Evaluator::in_invariant(State& s, ExprId at, syntax::Method
     p.implied.reset();
     return holds;
   }
-  if (p.implied && program_[method].name.starts_with("clear-")) return Value{kTrue};  // TEMP
+  if (p.implied && syntax::only_clears_marks(program_[method])) return Value{kTrue};
   const auto [calls, is_new] = p.tail_calls.try_emplace(method);
   if (is_new) calls->second = tail_calls_of(program_, method);
   if (stack_.back().method != method || !calls->second.contains(at)) return {};
@@ -171,7 +171,7 @@ std::optional<Value> Evaluator::on_set(State& s, syntax::MethodId method,
   using enum syntax::Roles::OnSet;
   ByPositions& p = *positions_;
   const auto role = p.task.roles.on_sets.find(method);
-  const bool is_size = p.task.set_sizes.contains(method);
+  const bool is_size = p.task.roles.set_sizes.contains(method);
   if (!is_size && (role == p.task.roles.on_sets.end() || role->second == constructs)) return {};
   if (!p.sets)
     p.sets = {m_.heap.add({.sort = kBool, .is_indexed = true, .is_ghost = true, .index = reference_in(kLongs)}),

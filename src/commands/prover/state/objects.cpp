@@ -4,6 +4,9 @@
 #include <algorithm>
 #include <iterator>
 #include <utility>
+#include <span>
+
+#include <heapsum/syntax/children.hpp>
 
 namespace heapsum::prover {
 
@@ -11,9 +14,32 @@ using syntax::ClassId;
 
 namespace {
 
+std::vector<syntax::Type> statics_outside(const syntax::Program& program,
+                                          const std::set<ClassId>& initialised) {
+  std::vector<syntax::Type> all;
+  for (std::size_t i = 0; i < program.classes.size(); ++i)
+    for (const syntax::Field& f : program.classes[i].of_class)
+      if (!initialised.contains(ClassId(i))) all.push_back(f.type.resolved);
+  return all;
+}
+
+/// Returns the types of the static fields, without those that the entry overwrites before any other step.
+std::vector<syntax::Type> statics_of_input(const syntax::Program& program) {
+  if (!program.statics) return {};
+  std::vector<syntax::Type> all;
+  for (const syntax::Field& f : program[*program.statics].fields) all.push_back(f.type.resolved);
+  const auto* steps = std::get_if<syntax::Begin>(&program[program[program.entry].body].node);
+  for (const syntax::ExprId step : steps != nullptr ? std::span(steps->body) : std::span<const syntax::ExprId>()) {
+    const auto* write = std::get_if<syntax::WriteField>(&program[step].node);
+    if (write == nullptr || !write->of_class || !syntax::children(program[write->value].node).empty()) break;
+    all[write->slot.index()] = {};
+  }
+  return all;
+}
+
 /// Returns the classes of the objects that some reference of the input may be the first to have.
 std::set<ClassId> classes_of_input(const syntax::Program& program,
-                                   const std::set<ClassId>& initialised, const std::set<ClassId>& not_covariant = {}) {
+                                   const std::vector<syntax::Type>& statics, const std::set<ClassId>& not_covariant = {}) {
   std::vector<ClassId> waiting;
   std::set<ClassId> types, all;
   const auto add = [&](syntax::Type type) {
@@ -28,9 +54,7 @@ std::set<ClassId> classes_of_input(const syntax::Program& program,
   if (program.string) waiting.push_back(*program.string);
   if (program.object) add({syntax::Type::Kind::object, *program.object});
   for (const syntax::Parameter& p : program[program.entry].parameters) add(p.type.resolved);
-  for (std::size_t i = 0; i < program.classes.size(); ++i)
-    for (const syntax::Field& f : program.classes[i].of_class)
-      if (!initialised.contains(ClassId(i))) add(f.type.resolved);
+  for (const syntax::Type type : statics) add(type);
   while (!waiting.empty()) {
     const ClassId next = waiting.back();
     waiting.pop_back();
@@ -46,7 +70,7 @@ std::set<ClassId> classes_of_input(const syntax::Program& program,
 Objects::Objects(const syntax::Program& program, Terms& terms, const std::set<ClassId>& initialised)
     : program_(program),
       t_(terms),
-      of_input_(classes_of_input(program, initialised)),
+      of_input_(classes_of_input(program, statics_outside(program, initialised))),
       class_of_(terms.declare({false, {0, static_cast<Wide>(program.classes.size())}})) {
   kinds({});
 }
@@ -103,7 +127,7 @@ Kinds Objects::every_kind() {
 }
 
 void Objects::leave_out_covariant(const std::set<ClassId>& values) {
-  const std::set declared = classes_of_input(program_, {}, values);
+  const std::set declared = classes_of_input(program_, statics_of_input(program_), values);
   std::ranges::copy_if(values, std::inserter(left_out_, left_out_.end()), [&](ClassId of) {
     return !declared.contains(of) && of_input_.erase(of) > 0;
   });

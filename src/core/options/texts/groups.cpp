@@ -26,9 +26,8 @@ constexpr auto kUsualOptions = std::to_array<OptionList>({
      "--raw-library --list-unsupported --output"},
     {"compare", "--entry --modes --column --k --unwind --scope --repeat --timeout --plot --format"},
     {"check",
-     "--entry --inputs --class-path --assume-method --k --accept --fail-on --timeout "
-     "--report "
-     "--verbose"},
+     "--entry --inputs --keeps --class-path --assume-method --k --accept --fail-on --timeout "
+     "--report"},
     {"scan",
      "--class-path --include --exclude --show --fail-on --baseline --write-baseline --timeout "
      "--report --output"},

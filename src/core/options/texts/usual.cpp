@@ -50,6 +50,7 @@ constexpr auto kShortMeanings = std::to_array<ShortMeaning>({
     {"--junit", "Choose the JUnit version"},
     {"--k", "Run at each of these heap depths", "compare"},
     {"--k", "Bound the depth of the input heap"},
+    {"--keeps", "Check that each method keeps the class's checker true", "check"},
     {"--left", "Choose the policy that forks earlier"},
     {"--list-unsupported", "Only list the unsupported code", "lower"},
     {"--max-array-length", "Bound the length of arrays"},

@@ -97,6 +97,13 @@ class Evaluator {
     throw misfit;
   }
 
+  /// The fields of a model or of the JDK mean nothing to the user.
+  [[noreturn]] void refuse_write(const syntax::WriteField& e) const {
+    if (foreign_call_ || syntax::field(program_, syntax::field_of(program_, e)).is_ghost)
+      refuse("uses an object of the JDK; only fields and keys can be followed");
+    refuse(fmt::format("writes the field {}", e.field));
+  }
+
   /// Returns an object that may be passed on. Any other use is refused for this reason.
   Expr opaque(std::string reason) {
     why_opaque_ = std::move(reason);
@@ -738,7 +745,7 @@ class Evaluator {
   /// As on the machine, the variable is read after the value has been computed.
   Expr of(const syntax::WriteField& e) {
     if (in_facts_ > 0 && !e.of_class) return marked(e);
-    if (hooks_.effects == nullptr) refuse(fmt::format("writes the field {}", e.field));
+    if (hooks_.effects == nullptr) refuse_write(e);
     const Expr v = used(e.value);
     if (is_dead()) return v;
     const Expr holder =
@@ -754,9 +761,9 @@ class Evaluator {
     const Expr v = value(e.value);
     const std::vector<syntax::Parameter>& parameters = program_[*method_].parameters;
     if (e.object.index() == 0 || e.object.index() > parameters.size())
-      refuse(fmt::format("writes the field {}", e.field));
+      refuse_write(e);
     const Field& f = logic_.field(parameters[e.object.index() - 1].type.resolved.of, e.slot);
-    if (!f.is_ghost) refuse(fmt::format("writes the field {}", e.field));
+    if (!f.is_ghost) refuse_write(e);
     if (!is_dead()) marks_.write(f, *state_.locals[e.object.index()], v);
     return v;
   }

@@ -42,8 +42,6 @@ prover::SizeTask size_task(const task::Task& of, const syntax::Roles& roles,
   task.name_of_field = [&](syntax::FieldOf f) {
     return syntax::field(program, f).is_ghost ? "" : source.field_name(f.first, f.second);
   };
-  for (std::size_t m = 0; m < program.methods.size(); ++m)  // TEMP
-    if (program.methods[m].name.starts_with("light-size") && program[program.methods[m].owner].name.contains("Set")) task.set_sizes.emplace(m);  // TEMP
   return task;
 }
 

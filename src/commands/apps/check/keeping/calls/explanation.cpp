@@ -123,14 +123,15 @@ class WalkWatch {
 
 std::optional<report::Breakage> breakage_by(const programs::Target& driver,
                                             const BreakingCalls& walk) {
+  const semantics::InputHeap input = semantics::default_input_heap(driver.program);
   // The first run links all code that the others need.
   std::optional<semantics::Outcome> end;
-  explore::run_concretely(driver.program, {}, kStepsOfWalk,
+  explore::run_concretely(driver.program, input, kStepsOfWalk,
                           [&](const semantics::Config& c) { end = c.outcome(); });
   if (end && end->kind == semantics::OutcomeKind::unsupported) return {};
   report::NamedPlaces places(driver.program, java_of(driver));
   const auto follow = [&](WalkWatch& watch) {
-    explore::follow_concretely(driver.program, {}, kStepsOfWalk,
+    explore::follow_concretely(driver.program, input, kStepsOfWalk,
                                std::bind_front(&WalkWatch::see, &watch),
                                [](const guard::Terms&, const semantics::Config&) {});
   };
@@ -139,7 +140,7 @@ std::optional<report::Breakage> breakage_by(const programs::Target& driver,
     WalkWatch first(places, walk);
     follow(first);
     const auto start = first.start_of_checker();
-    const auto at = start ? repeated_state(driver.program, {}, *start) : std::nullopt;
+    const auto at = start ? repeated_state(driver.program, input, *start) : std::nullopt;
     if (!at) return {};
     watch.expect_endless(*at);
   }
