@@ -11,6 +11,7 @@
 
 #include <heapsum/analysis/calls.hpp>
 #include <heapsum/analysis/jdk.hpp>
+#include <heapsum/classfile/annotations.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
 namespace heapsum::callers {
@@ -130,13 +131,9 @@ const Method* declared_method(const ClassFile& c, std::string_view method) {
 
 bool is_nullable(const Method& m, std::size_t parameter) {
   constexpr auto kNames =
-      std::to_array<std::string_view>({"Nullable;", "CheckForNull;", "NullableDecl;"});
-  return std::ranges::any_of(m.parameter_annotations, [&](const auto& a) {
-    const std::size_t cut = a.annotation.find_last_of("/$");
-    const std::string_view simple = a.annotation.substr(
-        std::min(cut == std::string_view::npos ? 1 : cut + 1, a.annotation.size()));
-    return a.parameter == parameter && std::ranges::count(kNames, simple) > 0;
-  });
+      std::to_array<std::string_view>({"Nullable", "CheckForNull", "NullableDecl"});
+  return std::ranges::any_of(
+      kNames, [&](std::string_view name) { return classfile::has_annotation(m, parameter, name); });
 }
 
 Api::Api(classfile::ClassPath& classes, std::vector<std::string> own, Access access,

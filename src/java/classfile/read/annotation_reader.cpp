@@ -6,6 +6,8 @@
 #include <optional>
 #include <utility>
 
+#include <heapsum/classfile/annotations.hpp>
+
 namespace heapsum::classfile {
 
 namespace {
@@ -24,6 +26,12 @@ class AnnotationReader {
     if (trouble_.any()) return {};
     std::ranges::copy(named_, std::back_inserter(into.parameter_annotations));
     return std::move(all_);
+  }
+
+  void of_method(Method& into) {
+    for (std::size_t left = at_.count(4, "annotations"); left > 0; --left)
+      named_.push_back({kWholeMethod, annotation(0)});
+    if (!trouble_.any()) into.parameter_annotations.append_range(named_);
   }
 
   void of_types(Method& into) {
@@ -104,6 +112,8 @@ bool read_declaration(std::string_view name, Cursor& content, const Lookup& look
     reader().of_parameters(into);
   else if (name == "RuntimeVisibleTypeAnnotations" || name == "RuntimeInvisibleTypeAnnotations")
     reader().of_types(into);
+  else if (name == "RuntimeVisibleAnnotations" || name == "RuntimeInvisibleAnnotations")
+    reader().of_method(into);
   else if (name == "Exceptions")
     reader().exceptions(into);
   else

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Annotations of parameters, and the `throws` clause [jvms, 4.7.5, 4.7.16 and 4.7.18 to 4.7.21].
+// Annotations of a method and of its parameters, and the `throws` clause [jvms, 4.7.5 and 4.7.16 to 4.7.21].
 #pragma once
 
 #include <string_view>
