@@ -37,7 +37,16 @@ enum class Values : std::uint8_t {
 };
 
 /// laws.hpp describes them.
-enum class Law : std::uint8_t { hash, symmetry, order, alias, copy, collection, container };
+enum class Law : std::uint8_t {
+  hash,
+  symmetry,
+  order,
+  alias,
+  copy,
+  collection,
+  container,
+  checker
+};
 
 struct DriverWish {
   std::string owner, method;  // "p/C" and "m(I)V"
@@ -74,7 +83,8 @@ struct JavaStatement {
 
 enum class Notation : std::uint8_t {
   statements,  // "Stack stack = new Stack(1);", "stack.pop();"
-  calls        // "new Stack(1)", "pop()"
+  calls,       // "new Stack(1)", "pop()"
+  plain        // statements, with "assert stack.repOK();" for the call of CheckerLaw
 };
 
 /// Returns "Integer" for 'I'.

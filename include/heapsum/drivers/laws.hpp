@@ -14,6 +14,8 @@
 namespace heapsum::drivers {
 
 inline constexpr std::string_view kBrokenLaw = "heapsumlaws.BrokenLaw";
+/// The descriptor of the variable by which a driver calls a container.
+inline constexpr std::string_view kContainerLaw = "Lheapsumlaws/ContainerLaw;";
 
 /// One law of one class.
 struct LawCase {
@@ -28,11 +30,19 @@ struct LawCase {
   [[nodiscard]] std::string member() const;
   /// Returns the law as it applies here. `subject` is a method of a collection, or a clause of an order.
   [[nodiscard]] std::string sentence(const std::string& subject = {}) const;
+  /// Returns the first line of a finding.
+  [[nodiscard]] std::string headline(const std::string& subject = {}) const;
 };
+
+/// The law calls methods by reflection, which only a JVM does.
+constexpr bool needs_jvm(Law law) { return law == Law::container || law == Law::checker; }
 
 std::string name_of(Law law);
 std::vector<LawCase> law_cases(Api& api, const std::string& of_class,
                                const programs::Selection& selection);
+/// Returns the methods, such as isValid, that may be the checker of a class without a sure one. They are not laws.
+std::vector<LawCase> possible_checkers(Api& api, const std::string& of_class,
+                                       const programs::Selection& selection);
 
 /// Writes the class files of the laws into an empty folder. Returns what is wrong, or an empty string.
 std::string compile_laws(const std::string& home, const std::string& folder,
@@ -49,7 +59,7 @@ struct LawProof {
   bool has_parts = false;  // the objects are taken to have all their parts, and to share none
   bool has_cache = false;  // hashCode writes a field, which a symbolic object may have wrong
 };
-/// Returns none for the laws of copies, collections and containers.
+/// Returns none for the laws of copies, collections, containers and checkers.
 std::vector<LawProof> proofs_of(Api& api, const LawCase& law);
 
 }  // namespace heapsum::drivers

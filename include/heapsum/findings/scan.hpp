@@ -45,6 +45,11 @@ struct ScannedStates {
   std::vector<std::string> trusted{};  // the names of facts
 };
 
+/// A method such as isValid, which may test the invariant of its class or be an ordinary query.
+struct PossibleChecker {
+  std::string entry, file;  // "p.C.isValid", and the argument for `check`
+};
+
 struct ScanFindings {
   std::string tool_version{}, solver_version{};
   std::string file{};
@@ -65,6 +70,7 @@ struct ScanFindings {
   std::vector<ScannedStates> states{};
   std::vector<std::string> time_limits{};  // that have cut runs on a JVM, as sentences
   bool has_ended_abruptly = false;         // the trouble is a crash, a kill or the watchdog
+  std::vector<PossibleChecker> possible_checkers{};
 
   /// Leaves out those of the baseline.
   [[nodiscard]] std::size_t count(Label label) const;

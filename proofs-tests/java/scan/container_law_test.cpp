@@ -93,7 +93,9 @@ TEST_F(ContainerLaw, FindsWhatNoConventionExplainsAndItsTestsPassAfterTheFix) {
   })");
   const ToolRun run = scan("--show law --fail-on law -o out");
   EXPECT_EQ(broken(run), (Names{"Chain", "Pile", "Ring", "Words", "Tally", "Index", "Heap"}));
-  EXPECT_TRUE(ends(run, 10, "meaning push is assumed to insert at the front\n"));
+  EXPECT_TRUE(ends(run, 10, "meaning addToFront is assumed to insert at the front\n"));
+  EXPECT_TRUE(says(run, "words.insert(\"ab")) << run.out;
+  EXPECT_FALSE(says(run, "ContainerLaw")) << run.out;
   const std::string junit =
       "export CLASSPATH=classes:/usr/share/java/junit4.jar; javac -d classes S.java out/*.java && "
       "java org.junit.runner.JUnitCore $(basename -s .java out/*.java)";
@@ -188,10 +190,22 @@ TEST_F(ContainerLaw, AKeyThatCountsTwiceFailsOnlyOnRequestAndUntilItIsKnownOrExc
   const ToolRun run = scan("--write-baseline known.json --report json=found.json");
   EXPECT_TRUE(ends(run, 0, "returns 2, but the JDK returns 1\n  meaning put is assumed to set"));
   EXPECT_TRUE(ends(folder_.run("cat found.json"), 0, R"("law": "container")"));
-  EXPECT_TRUE(ends(folder_.run("cat known.json"), 0, "container law: S behaves like"));
+  EXPECT_TRUE(ends(folder_.run("cat known.json"), 0, "container law: S does not behave like"));
   EXPECT_TRUE(ends(scan(""), 0, "1 broken law"));
   EXPECT_TRUE(ends(scan("--fail-on law --baseline known.json"), 0, "1 in the baseline"));
   EXPECT_TRUE(ends(scan("--fail-on law --exclude S.size"), 0, "Laws tested: 1 of 1"));
+}
+
+TEST_F(ContainerLaw, AFaultyPriorityQueueIsShownAsItsOwnCallsAndKeepsItsFingerprint) {
+  write(R"(
+  private final List<Integer> all = new ArrayList<>();
+  public int size() { return all.size(); }
+  public void add(int x) { all.add(x); all.sort(null); }
+  public int poll() { int least = all.get(0); all.remove(all.size() - 1); return least; })");
+  const ToolRun run = scan("--show law --write-baseline known.json");
+  EXPECT_TRUE(ends(run, 0, "    s.poll();\n    s.poll(); // expected "));
+  EXPECT_FALSE(says(run, "insert at the")) << run.out;
+  EXPECT_TRUE(ends(folder_.run("cat known.json"), 0, "97aa9a9e1a6fb6bf"));
 }
 
 }  // namespace

@@ -308,7 +308,8 @@ std::vector<Planner::Member> Planner::steps_of(const std::string& type) {
   std::vector<Member> all = changing_methods(*file);
   if (wish_.law == Law::collection && type == wish_.owner && (all.empty() || wish_.seed % 2 == 0))
     if (std::vector<Member> usual = collection_methods(type); !usual.empty()) return usual;
-  if (all.empty()) {
+  // A checker is there to tell when a caller has assigned a wrong value to a field.
+  if (all.empty() && wish_.law != Law::checker) {
     all = assignable_fields(*file);
     std::erase_if(
         all, [&](const Member& m) { return !wish_.law && !wanted.reads.contains(m.field->name); });

@@ -65,7 +65,7 @@ class ChosenJava {
     switch (s.kind) {
       case Statement::Kind::assignment: assign(s); break;
       case Statement::Kind::action: act(s); break;
-      case Statement::Kind::condition: line(filled(s.value.text)); break;
+      case Statement::Kind::condition: line(filled(text_of(s.value))); break;
       case Statement::Kind::size:
       case Statement::Kind::choice: break;
       case Statement::Kind::repetition:
@@ -79,6 +79,10 @@ class ChosenJava {
           line(fmt::format("for (int i = 0; i < {0} && {1}.hasNext(); i++) {1}.next()",
                            kMostIterated, filled(s.value.text)));
     }
+  }
+
+  [[nodiscard]] const std::string& text_of(const Expression& test) const {
+    return notation_ == Notation::plain && !test.plain_text.empty() ? test.plain_text : test.text;
   }
 
   /// A driver's parameters are primitives and strings.
@@ -248,7 +252,7 @@ std::vector<std::string> Driver::java(const jvm::Draws& draws, Notation notation
   std::vector<std::string> all;
   for (const JavaStatement& s :
        ChosenJava(*script, draws, notation, java::Style::statement).lines())
-    all.push_back(notation == Notation::statements ? s.text + ";" : without_contracts(s.text));
+    all.push_back(notation == Notation::calls ? without_contracts(s.text) : s.text + ";");
   return all;
 }
 

@@ -58,7 +58,8 @@ struct Expression {
   std::string text{};        // Java, in which Script::use stands for slots
   std::string descriptor{};  // "V" if it has no value
   std::vector<Operation> code{};
-  bool may_throw = false;  // as an action of the setup, without ending the driver
+  bool may_throw = false;    // as an action of the setup, without ending the driver
+  std::string plain_text{};  // of a tested condition in Notation::plain, if that differs
 
   [[nodiscard]] bool is_slot() const {
     return code.size() == 1 && code[0].kind == Operation::Kind::slot;

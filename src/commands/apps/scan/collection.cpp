@@ -44,7 +44,7 @@ bool is_of_collection_law(const Defect& d) {
 
 /// Returns the sentence of the whole law. Baselines up to version 0.4 have only that, and it covers each clause and method.
 std::string whole_sentence(const Defect& d) {
-  const std::string& text = d.where.text;
+  const std::string& text = d.where.stable_text();
   for (const std::string_view clause : {" is antisymmetric", " is transitive"})
     if (text.ends_with(clause))
       return text.substr(0, text.size() - clause.size()) + " is antisymmetric and transitive";
@@ -137,7 +137,8 @@ const Defect* Collection::add(Failed failed, const programs::Entry& entry, Rank 
   Defect& defect = failed.defect;
   const auto at = place(failed);
   if (!at) return nullptr;
-  const std::vector<std::string> woven_calls = defect.scenario.statements;
+  const std::vector<std::string> woven_calls =
+      failed.test.empty() ? defect.scenario.statements : failed.test;
   for (std::string& call : defect.scenario.statements) call = drivers::without_contracts(call);
   if (failed.traits) {
     // The input of a driver means nothing to people.
@@ -215,7 +216,7 @@ void Collection::mark_known(const std::vector<Defect*>& defects,
     return report::hash_of(fmt::format("{}|{}|{}|{}", word(label), key, text, number));
   };
   const auto is_in_whole_law = [&](const Defect& d) {
-    if (!d.is_of_law() || whole_sentence(d) == d.where.text) return false;
+    if (!d.is_of_law() || whole_sentence(d) == d.where.stable_text()) return false;
     return baseline.contains(fingerprint(d, Label::broken_law, whole_sentence(d), 0)) ||
            baseline.contains(fingerprint(d, Label::unreached_state, whole_sentence(d), 0));
   };

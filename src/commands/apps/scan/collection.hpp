@@ -23,7 +23,8 @@ struct Failed {
   std::optional<drivers::InputTraits> traits{};
   jvm::Draws draws{};  // on which a fuzzer reproduces it
   bool needs_particular_values = false;
-  std::string subject{};  // as in jvm::FailedRun
+  std::string subject{};            // as in jvm::FailedRun
+  std::vector<std::string> test{};  // the statements of its JUnit test, if people see others
 };
 
 /// The place of a finding among those of its label.

@@ -11,8 +11,34 @@ namespace {
 
 constexpr int kFurtherShrinks = 3;
 
-/// The container law says what disagrees, and then what it assumed, a line each. A message arrives with Java's escapes.
-std::vector<std::string> lines_of(std::string_view message) { return ended_by(message, "\\n"); }
+/// Restates a statement of ContainerCalls.java for the variable of the container.
+std::string call_on(const std::string& variable, std::string statement) {
+  constexpr std::string_view kReceiver = "container", kQuote = "\\\"";
+  statement.replace(statement.find(kReceiver), kReceiver.size(), variable);
+  for (std::size_t at = 0; (at = statement.find(kQuote, at)) != std::string::npos;)
+    statement.erase(at, 1);
+  return statement;
+}
+
+/// The driver builds the container, but only the law knows which calls it then made. Its message has a line for what disagrees,
+/// for each meaning and for each of those calls, and arrives with Java's escapes.
+void show_calls_of_container(const std::vector<drivers::JavaStatement>& driver,
+                             std::string_view message, report::Defect& to) {
+  constexpr std::string_view kCall = "> ";
+  std::string variable;
+  to.scenario.statements.clear();
+  to.values.clear();
+  for (const drivers::JavaStatement& s : driver) {
+    if (s.descriptor == drivers::kContainerLaw) break;
+    to.scenario.statements.push_back(s.text + ";");
+    variable = s.variable;
+  }
+  for (std::string& line : ended_by(message, "\\n"))
+    if (line.starts_with(kCall))
+      to.scenario.statements.push_back(call_on(variable, line.substr(kCall.size())));
+    else
+      to.values.push_back(std::move(line));
+}
 
 class LawSearch {
  public:
@@ -82,8 +108,8 @@ class LawSearch {
       return with_.fuzzer.shrink(driver.value().classes, from, {}, attempt_.patience);
     };
     auto least = driver ? shrunk(draws) : std::nullopt;
-    // The runs of a container are so long that one request may leave needless calls.
-    for (int n = 0; least && wish.law == drivers::Law::container && n < kFurtherShrinks; ++n) {
+    // These runs are so long that one request may leave needless calls.
+    for (int n = 0; least && wish.law && needs_jvm(*wish.law) && n < kFurtherShrinks; ++n) {
       auto next = shrunk(least->draws);
       if (!next || next->draws.size() >= least->draws.size()) break;
       least = std::move(next);
@@ -108,12 +134,17 @@ class LawSearch {
     report::Defect d;
     d.label = report::Label::broken_law;
     d.values = {run.message};
-    if (wish.law == drivers::Law::container) d.values = lines_of(run.message);
     d.is_on_jvm = true;
     d.replayed_on = "a Java virtual machine";
-    d.scenario.statements = driver.value().java(run.draws, drivers::Notation::statements);
+    d.scenario.statements = driver.value().java(run.draws, drivers::Notation::plain);
+    if (wish.law == drivers::Law::container)
+      show_calls_of_container(driver.value().statements(run.draws), run.message, d);
     into.failures.push_back(
-        {std::move(d), driver.value().traits(run.draws), run.draws, false, run.subject});
+        {.defect = std::move(d),
+         .traits = driver.value().traits(run.draws),
+         .draws = run.draws,
+         .subject = run.subject,
+         .test = driver.value().java(run.draws, drivers::Notation::statements)});
   }
 
   const ConcreteContext& with_;
@@ -132,7 +163,10 @@ Found search_laws(const ConcreteContext& context, const Search& search,
 void locate(report::Defect& defect, const drivers::LawCase& law, const std::string& subject) {
   defect.kind = report::OutcomeKind::assertion_failure;
   defect.exception.clear();
-  defect.where = {law.line, 0, law.sentence(subject)};
+  defect.where = {.line = law.line, .text = law.headline(subject)};
+  // Baselines know a finding by the sentence of its law.
+  if (std::string sentence = law.sentence(subject); sentence != defect.where.text)
+    defect.where.compiled_text = std::move(sentence);
   defect.cause = {
       .stack = {{law.declared_in, law.method.substr(0, law.method.find('(')), law.line, true}},
       .law = name_of(law.law)};

@@ -91,8 +91,9 @@ void add_laws(const programs::Project& project, const Settings& settings, caller
     if (wants_only_laws(settings)) group.methods.clear();
     for (drivers::LawCase& law : drivers::law_cases(*group.api, name, selection))
       if (project.has(law.declared_in) &&
-          (law.law != drivers::Law::container || settings.passes != Passes::symbolic))
+          (!needs_jvm(law.law) || settings.passes != Passes::symbolic))
         group.laws.push_back(std::move(law));
+    group.possible_checkers.append_range(drivers::possible_checkers(*group.api, name, selection));
   }
 }
 

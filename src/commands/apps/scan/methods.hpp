@@ -28,6 +28,7 @@ struct Group {
   std::vector<Method> methods{};
   std::map<programs::Entry, std::string> inherited_from{};
   std::vector<drivers::LawCase> laws{};
+  std::vector<drivers::LawCase> possible_checkers{};
 };
 
 /// Takes only the public methods of a class in an archive. A class that overrides a hidden method also gets those that it

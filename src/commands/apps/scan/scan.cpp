@@ -6,6 +6,7 @@
 #include <array>
 #include <atomic>
 #include <bitset>
+#include <filesystem>
 #include <map>
 #include <span>
 #include <thread>
@@ -130,6 +131,7 @@ class Scan {
     interim_.add_coverage(covered);
     for (const Group& group : groups_) add_states(project, group);
     for (std::vector<Method>& group : methods_) collect_laws(group);
+    for (const Group& group : groups_) add_possible_checkers(group);
     if (found_.trouble.empty()) found_.trouble = law_trouble_;
     std::move(collection_).move_into(found_, settings_.baseline);
     found_.methods = std::move(covered.methods);
@@ -151,6 +153,16 @@ class Scan {
     for (auto& [entry, failed] : linked.failures) {
       interim_.add({failed}, entry, nullptr);
       add_failure(std::move(failed), entry);
+    }
+  }
+
+  void add_possible_checkers(const Group& group) {
+    for (const drivers::LawCase& one : group.possible_checkers) {
+      std::string file = check::openable_path(project_, project_.source_of(one.owner));
+      if (std::error_code missing; !std::filesystem::exists(file, missing))
+        file = project_.wanted().program;
+      found_.possible_checkers.push_back(
+          {.entry = programs::Entry{one.owner, one.method}.shown(), .file = std::move(file)});
     }
   }
 
@@ -195,9 +207,8 @@ class Scan {
     // Most methods whose premise no calls have met write to no operand.
     if (m.law->law == drivers::Law::alias && !m.shown.is_called && m.samples.count > 2)
       return false;
-    // Only a JVM runs this law. Its runs are long, and its elements are never null.
-    if (m.law->law == drivers::Law::container)
-      return is_concrete() && step_.pass == 0 && !round().has_null;
+    // The runs of such a law are long, and its arguments are never null.
+    if (needs_jvm(m.law->law)) return is_concrete() && step_.pass == 0 && !round().has_null;
     return is_concrete() ||
            (round().input == Input::built && round().takes == Takes::unsettled && step_.pass == 0);
   }

@@ -57,6 +57,8 @@ void write_json(const ScanFindings& f, const ScanStyle& style, std::ostream& out
     row = {{"class", s.of}, {"nodes", s.nodes}, {"states", s.states}, {"trusted", s.trusted}};
     if (!s.open.empty()) row["open"] = s.open;
   }
+  for (const PossibleChecker& one : f.possible_checkers)
+    all["possible_checkers"].push_back(one.entry);
   if (!f.stop.empty()) all["stopped_by"] = f.stop;
   if (!f.trouble.empty()) all["trouble"] = f.trouble;
   if (!f.time_limits.empty()) all["time_limits"] = f.time_limits;

@@ -10,6 +10,7 @@
 #include <heapsum/findings/scan.hpp>
 
 #include <algorithm>
+#include <span>
 
 #include <fmt/format.h>
 #include <fmt/ostream.h>
@@ -127,6 +128,17 @@ void write_coverage(const ScanFindings& f, std::ostream& out) {
              left == 0 ? "" : fmt::format(", before it came to {}", counted(left, "method")));
 }
 
+void write_hints(const std::vector<PossibleChecker>& all, const ScanStyle& style,
+                 std::ostream& out) {
+  constexpr std::size_t kMostHints = 3;
+  const std::size_t shown = style.verbose ? all.size() : std::min(all.size(), kMostHints);
+  for (const PossibleChecker& one : std::span(all).first(shown))
+    fmt::print(out, "hint: if {} should always hold, run: heapsum check {} --keeps\n", one.entry,
+               one.file);
+  if (shown < all.size())
+    fmt::print(out, "hint: -v lists {}\n", counted(all.size() - shown, "more such method"));
+}
+
 }  // namespace
 
 std::size_t ScanFindings::count(Label label) const {
@@ -141,6 +153,7 @@ void write_text(const ScanFindings& f, const ScanStyle& style, std::ostream& out
       write_finding(*one, group.front()->defect, f.sources, ink, out);
   if (style.verbose) write_gaps(f, out);
   write_coverage(f, out);
+  write_hints(f.possible_checkers, style, out);
   std::vector<std::string> others;
   for (const Label label : {Label::rejected_argument, Label::null_argument, Label::unreached_state})
     if (f.count(label) > 0) others.push_back(counted(f.count(label), word(label)));
@@ -152,8 +165,9 @@ void write_text(const ScanFindings& f, const ScanStyle& style, std::ostream& out
   const std::size_t laws = f.count(Label::broken_law);
   if (laws > 0) fmt::print(out, "{}\n", ink.warning(counted(laws, "broken law")));
   const bool has_only_laws = style.shown == std::set{Label::broken_law};
-  if (has_only_laws && laws > 0) return;
   const std::size_t bugs = f.count(Label::bug);
+  const bool says_more = bugs > 0 || f.has_jvm_failed || f.has_ended_abruptly;
+  if (laws > 0 && (has_only_laws || !says_more)) return;
   const std::string kind =
       std::string(known > 0 ? "new " : "") + (has_only_laws ? "broken law" : "bug");
   std::string none = "no " + kind + " found";

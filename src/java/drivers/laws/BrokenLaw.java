@@ -6,6 +6,8 @@ public final class BrokenLaw extends java.lang.Error implements java.util.functi
   private final String format;
   private final transient Object[] values;
   private String subject = "", notes = "";
+  /** The right result of the call, if a reference has made it too. */
+  String expected;
 
   BrokenLaw(String format, Object... values) {
     this.format = format;

@@ -124,7 +124,7 @@ public final class ContainerConvention {
   private String meaning(String verb) {
     String subject = law.polls == 1 ? "?the next element" : "?the next element of " + made.named.label;
     String meaning = verb + (hasEnds || law.polls > 1 ? answer(subject, "First", "Last") : "First");
-    meanings.put(made.named.label, PHRASES.get(meaning));
+    meanings.put(made.named.label, verb.equals("get") ? "return the next element" : "remove the next element");
     return meaning;
   }
 
@@ -185,7 +185,8 @@ public final class ContainerConvention {
     if (meaning.equals("offer") && !hasEnds && law.polls <= 1) where = answer(subject, LAST, ASCENDING, DESCENDING);
     else if (!meaning.matches("add.+") && (hasEnds || has("poll", "peek")))
       where = made.named.label.startsWith("push") ? answer(subject, FIRST, LAST, ASCENDING, DESCENDING) : answer(subject, LAST, FIRST, ASCENDING, DESCENDING);
-    if (hasEnds || has("poll", "peek")) meanings.put(made.named.label, where);
+    // A convention may outlast the intended one by the very fault, so its guess of the order describes nothing.
+    if (answers.containsKey(subject)) meanings.put(made.named.label, "insert an element, at one end or in sorted order");
     String equal = elements.contains(element) ? answer(EQUAL, AGAIN, IGNORED, "move to its new place") : AGAIN;
     if (equal.equals(IGNORED)) {
       expect(truth(), new java.util.HashSet<>(elements), "add", null, element);

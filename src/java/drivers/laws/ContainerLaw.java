@@ -17,6 +17,8 @@ public final class ContainerLaw {
     String[] meanings;
     java.lang.reflect.Method method;
     boolean inserts, changes;
+    /** It only observes, but may rearrange the container, as the search of a splay tree does. */
+    boolean writes;
   }
 
   /** A call of the container, and its result or exception. */
@@ -35,6 +37,7 @@ public final class ContainerLaw {
   int polls;
   private final java.util.Set<Integer> capacities = new java.util.HashSet<>();
   private final java.util.Set<String> called = new java.util.LinkedHashSet<>();
+  private final ContainerCalls calls = new ContainerCalls();
   /** The most usual one comes first. */
   private java.util.List<ContainerConvention> conventions = new java.util.ArrayList<>();
   /** The latest failure, since the last change, of a convention that counts from 0. People expect that one. */
@@ -44,10 +47,10 @@ public final class ContainerLaw {
     this.actual = actual;
   }
 
-  /** `meanings` is such as "push=add remove(int)=removeAt|remove". The container has to be empty. */
+  /** `meanings` is such as "push=add remove(int)=removeAt|remove find=find!". The container has to be empty. */
   public static ContainerLaw beside(Object all, String meanings) {
     ContainerLaw law = new ContainerLaw(all);
-    for (String one : meanings.split(" ")) law.assume(one.substring(0, one.indexOf('=')), one.substring(one.indexOf('=') + 1).split("\\|"));
+    for (String one : meanings.split(" ")) law.assume(one.substring(0, one.indexOf('=')), one.substring(one.indexOf('=') + 1));
     law.conventions.add(new ContainerConvention(law));
     for (Class<?> c = all.getClass(); c.getClassLoader() != null; c = c.getSuperclass())
       for (java.lang.reflect.Field field : c.getDeclaredFields()) law.noteCapacity(field);
@@ -80,13 +83,15 @@ public final class ContainerLaw {
     return !called.isEmpty();
   }
 
-  private void assume(String label, String[] meanings) {
+  private void assume(String label, String text) {
+    String[] meanings = text.split("[|!]");
     Named one = new Named();
     one.label = label;
     one.meanings = meanings;
     one.meaning = meanings[0];
     one.inserts = one.meaning.startsWith("add") || one.meaning.equals("offer") || one.meaning.equals("put");
     one.changes = one.inserts || one.meaning.startsWith("remove") || " poll setAt reverse clear ".contains(" " + one.meaning + " ");
+    one.writes = text.endsWith("!") && !one.meaning.equals("toArray") && !one.meaning.equals("values");
     for (Class<?> c = actual.getClass(); c != null && one.method == null; c = c.getSuperclass()) one.method = find(c.getDeclaredMethods(), label);
     if (one.method == null) one.method = find(actual.getClass().getMethods(), label);
     if (one.method == null) throw leave("it has no method " + label);
@@ -214,17 +219,23 @@ public final class ContainerLaw {
   private void explain(Made made) {
     java.util.List<ContainerConvention> left = new java.util.ArrayList<>();
     BrokenLaw first = null, usual = null;
+    java.util.Set<String> expected = new java.util.LinkedHashSet<>();
     for (java.util.LinkedList<ContainerConvention> open = new java.util.LinkedList<>(conventions); !open.isEmpty(); ) {
       ContainerConvention one = open.pop();
       try {
         one.follow(made, open);
         left.add(one);
       } catch (BrokenLaw e) {
-        if (first == null || usual == null && one.countsFromZero()) e = one.withMeanings(e, called, made.named.label);
-        if (first == null) first = e;
-        if (usual == null && one.countsFromZero()) usual = e;
+        if (first == null || usual == null && one.countsFromZero()) {
+          first = one.withMeanings(e, called, made.named.label);
+          if (one.countsFromZero()) usual = first;
+          expected.clear();
+        }
+        if (e.expected != null && one.countsFromZero() == (usual != null)) expected.add(e.expected);
       }
     }
+    if (first != null) calls.show(first, made, expected);
+    if (made.named.changes || made.named.writes) calls.add(made);
     if (usual != null) usualFailure = usual;
     if (left.isEmpty()) throw usualFailure == null ? first : usualFailure;
     conventions = left;

@@ -190,8 +190,10 @@ public final class ReferenceLaw implements java.lang.reflect.InvocationHandler {
     if (deviations.excuse(call, result, left, rightLeft)) throw leave();
     String subject = origin.isEmpty() ? call.subject : origin;
     if (isRight) throw new BrokenLaw("%s%s on %s leaves %s, but the JDK leaves %s", path, call.text(), call.before, left, rightLeft).about(subject);
-    throw new BrokenLaw("%s%s on %s %s, but the JDK %s", path, call.text(), call.before == null ? left : call.before, worded(result), worded(right))
-        .about(subject);
+    BrokenLaw failure =
+        new BrokenLaw("%s%s on %s %s, but the JDK %s", path, call.text(), call.before == null ? left : call.before, worded(result), worded(right));
+    failure.expected = right instanceof RuntimeException ? "an exception" : BrokenLaw.textOf(right);
+    throw failure.about(subject);
   }
 
   /** Returns the result or the exception. Each call gets arrays of its own. */

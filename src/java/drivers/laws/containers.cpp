@@ -21,13 +21,6 @@ constexpr auto kCapacities = std::to_array<std::size_t>({4, 2, 3, 50});
 constexpr auto kElementWords =
     std::to_array<const char*>({"ab", "abc", "ba", "abd", "ca", "bab", "acb"});
 
-/// `text` needs no escapes.
-Expression string_literal(const std::string& text) {
-  return {'"' + text + '"',
-          "Ljava/lang/String;",
-          {{.kind = Operation::Kind::string, .member = {{}, text, {}}}}};
-}
-
 /// Returns "remove", or "remove(int)" if the class has other methods of that name.
 std::string label_of(Api& api, const std::string& owner, const classfile::Method& m) {
   const auto is_overload = [&](const auto& other) {
@@ -44,15 +37,19 @@ std::string label_of(Api& api, const std::string& owner, const classfile::Method
   return fmt::format("{}({})", m.name, fmt::join(types, ","));
 }
 
-/// Returns "push=add remove=removeAt|remove".
-std::string meanings_of(Api& api, const std::string& owner, const Container& container) {
+/// Returns "push=add remove=removeAt|remove find=find!". The mark is for an observer that writes a field.
+std::string meanings_of(Api& api, FieldUses& uses, const std::string& owner,
+                        const Container& container) {
   std::vector<std::string> all;
   for (const NamedMethod& m : container.methods) {
     std::vector<std::string> words;
     words.reserve(m.meanings.size());
     for (const Meaning* row : m.meanings)
       words.push_back(fmt::format("{}{}", row->word, row->parameters == "EI" ? "Second" : ""));
-    all.push_back(fmt::format("{}={}", label_of(api, owner, *m.method), fmt::join(words, "|")));
+    const bool is_writing_observer = m.meanings[0]->effect >= Effect::shows_elements &&
+                                     !uses.of(*m.owner, *m.method).writes.empty();
+    all.push_back(fmt::format("{}={}{}", label_of(api, owner, *m.method), fmt::join(words, "|"),
+                              is_writing_observer ? "!" : ""));
   }
   return fmt::format("{}", fmt::join(all, " "));
 }
@@ -62,9 +59,8 @@ std::string meanings_of(Api& api, const std::string& owner, const Container& con
 LawPlanner::Value LawPlanner::container() {
   const auto container = container_of(p_.api_, *p_.api_.find(own_.name), p_.wish_.excluded);
   if (!container) return {};
-  const ValueType type{"heapsumlaws/ContainerLaw"};
   const std::size_t slot =
-      builder_.add_slot({Slot::Kind::variable, type.descriptor(), "ContainerLaw"});
+      builder_.add_slot({Slot::Kind::variable, std::string(kContainerLaw), "ContainerLaw"});
   std::vector<ScriptBuilder::Option> constructors;
   for (const classfile::Method* m : container->constructors)
     constructors.emplace_back([&, m] {
@@ -97,11 +93,12 @@ bool LawPlanner::add_empty(const Container& container, const classfile::Method& 
   const Expression all = p_.named(
       own_,
       p_.invocation({own_.name, "<init>", std::string(constructor.descriptor)}, {}, arguments));
-  builder_.add(Statement::Kind::assignment,
-               law_call({"ContainerLaw", "beside",
-                         "(Ljava/lang/Object;Ljava/lang/String;)Lheapsumlaws/ContainerLaw;"},
-                        {}, {all, string_literal(meanings_of(p_.api_, own_.name, container))}),
-               law);
+  builder_.add(
+      Statement::Kind::assignment,
+      law_call({"ContainerLaw", "beside",
+                "(Ljava/lang/Object;Ljava/lang/String;)Lheapsumlaws/ContainerLaw;"},
+               {}, {all, string_literal(meanings_of(p_.api_, p_.uses_, own_.name, container))}),
+      law);
   if (capacity > 0)
     builder_.add(Statement::Kind::action,
                  law_call({"ContainerLaw", "mayBeFullAt", "(I)V"}, builder_.use(law), {number}));

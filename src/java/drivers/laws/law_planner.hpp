@@ -82,6 +82,9 @@ class LawPlanner {
   /// Returns a boxed number or a word.
   Expression plain_value(const ValueType& type);
 
+  // checkers.cpp
+  Value checker();
+
   // states.cpp
   Expression access(const std::string& type, const Accessor& member, const Values& arguments = {});
   Views views_of(const ValueType& type, const std::optional<Accessor>& part);
@@ -103,6 +106,8 @@ Result<classfile::MethodPlace, std::string> law_entry(Api& api, const DriverWish
 
 inline constexpr const char* kLawState = "Lheapsumlaws/LawState;";
 
+/// `text` needs no escapes.
+Expression string_literal(const std::string& text);
 /// Returns `object.east` for `object` and `.east`.
 Expression followed_by(Expression object, const Expression& suffix);
 

@@ -264,7 +264,8 @@ std::vector<LawProof> proofs_of(Api& api, const LawCase& law) {
     case Law::alias: return alias_proofs(api, law);
     case Law::copy:
     case Law::collection:
-    case Law::container: break;
+    case Law::container:
+    case Law::checker: break;
   }
   return {};
 }

@@ -18,6 +18,12 @@ constexpr const char* kUnobservable = "no accessible calls build and observe its
 
 }  // namespace
 
+Expression string_literal(const std::string& text) {
+  return {'"' + text + '"',
+          "Ljava/lang/String;",
+          {{.kind = Operation::Kind::string, .member = {{}, text, {}}}}};
+}
+
 Result<classfile::MethodPlace, std::string> law_entry(Api& api, const DriverWish& wish) {
   for (const auto& [owner, m] : api.methods(*api.find(wish.owner)))
     if (m->code && wish.method == std::string(m->name).append(m->descriptor))
@@ -45,6 +51,7 @@ LawPlanner::Value LawPlanner::law() {
     case Law::copy: return copy();
     case Law::collection: return collection();
     case Law::container: return container();
+    case Law::checker: return checker();
   }
   return {};
 }

@@ -32,8 +32,16 @@ constexpr auto kLawSources = std::to_array<std::pair<std::string_view, std::stri
 #include <embedded/drivers/laws/CopyLaw.java.inc>
     },
     {
+        "CheckerLaw",
+#include <embedded/drivers/laws/CheckerLaw.java.inc>
+    },
+    {
         "ContainerLaw",
 #include <embedded/drivers/laws/ContainerLaw.java.inc>
+    },
+    {
+        "ContainerCalls",
+#include <embedded/drivers/laws/ContainerCalls.java.inc>
     },
     {
         "ContainerConvention",

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/callers/checkers.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 
 #include "effects.hpp"
@@ -95,11 +96,15 @@ bool is_size(const Candidate& it) {
           (it.is_a("java/lang/Iterable") && it.c.signature.value_or("").starts_with('<')));
 }
 
+/// A function below finds the cases of such a law.
+bool is_of_whole_class(const Candidate& /*it*/) { return false; }
+
 struct LawRow {
   Law law;
   const char* name;
   const char* sentence;  // {0} is the class, {1} the member, and {2} the subject
   bool (*is_about)(const Candidate&);
+  const char* breach = nullptr;  // the headline of a finding, if that is not the sentence
 };
 
 constexpr auto kLaws = std::to_array<LawRow>({
@@ -111,8 +116,10 @@ constexpr auto kLaws = std::to_array<LawRow>({
     {Law::copy, "copy", "calls on a copy from {0}.{1} leave the original unchanged", is_copy},
     {Law::collection, "collection", "{0}.{2} behaves as in the JDK's collections", is_size},
     {Law::container, "container",
-     "{0} behaves like the list, set or map that its method names suggest",
-     [](const Candidate&) { return false; }},  // it is about the whole class
+     "{0} behaves like the list, set or map that its method names suggest", is_of_whole_class,
+     "{0} does not behave like the container that its method names suggest"},
+    {Law::checker, "checker", "{0}.{1} holds after any calls", is_of_whole_class,
+     "{0}.{1} fails after these calls"},
 });
 
 const LawRow& row_of(Law law) { return *std::ranges::find(kLaws, law, &LawRow::law); }
@@ -169,6 +176,30 @@ void add_container(Api& api, const classfile::ClassFile& c, const programs::Sele
                  .excluded = std::move(excluded)});
 }
 
+/// Returns the checkers that a class declares or inherits, with at least this sign.
+std::vector<LawCase> checkers_of(Api& api, const classfile::ClassFile& c,
+                                 callers::CheckerSign least) {
+  std::vector<LawCase> all;
+  std::set<std::string_view> seen;
+  for (const auto& [owner, m] : api.methods(c))
+    if (callers::checker_sign(*owner, *m) >= least && seen.insert(m->name).second)
+      all.push_back({.law = Law::checker,
+                     .owner = std::string(c.name),
+                     .method = std::string(m->name).append(m->descriptor),
+                     .declared_in = std::string(owner->name),
+                     .line = m->code->line_of(0).value_or(0)});
+  return all;
+}
+
+std::string filled_in(const char* form, const LawCase& law, const std::string& subject) {
+  return fmt::format(fmt::runtime(form), law.owner.substr(law.owner.find_last_of("/$") + 1),
+                     law.member(), subject.empty() ? law.member() : subject);
+}
+
+bool has_laws(Api& api, const std::string& of_class) {
+  return api.is_named(of_class, package_of(of_class)) && !classfile::is_of_the_runtime(of_class);
+}
+
 void add_comparator_constants(const classfile::ClassFile& c, std::vector<LawCase>& all) {
   const classfile::Method* initializer = declared_method(c, "<clinit>()V");
   if (initializer == nullptr || !initializer->code) return;
@@ -190,14 +221,31 @@ std::string LawCase::member() const {
 }
 
 std::string LawCase::sentence(const std::string& subject) const {
-  return fmt::format(fmt::runtime(row_of(law).sentence), owner.substr(owner.find_last_of("/$") + 1),
-                     member(), subject.empty() ? member() : subject);
+  return filled_in(row_of(law).sentence, *this, subject);
+}
+
+std::string LawCase::headline(const std::string& subject) const {
+  const LawRow& row = row_of(law);
+  return filled_in(row.breach != nullptr ? row.breach : row.sentence, *this, subject);
+}
+
+std::vector<LawCase> possible_checkers(Api& api, const std::string& of_class,
+                                       const programs::Selection& selection) {
+  if (!has_laws(api, of_class)) return {};
+  const classfile::ClassFile& c = *api.find(of_class);
+  if (c.flags.is_interface() || !checkers_of(api, c, callers::CheckerSign::own_name).empty())
+    return {};
+  std::vector<LawCase> all = checkers_of(api, c, callers::CheckerSign::plain_name);
+  std::erase_if(all, [&](const LawCase& one) {
+    return one.declared_in != of_class || !selection.has(one.owner, one.method);
+  });
+  return all;
 }
 
 std::vector<LawCase> law_cases(Api& api, const std::string& of_class,
                                const programs::Selection& selection) {
+  if (!has_laws(api, of_class)) return {};
   const std::string package = package_of(of_class);
-  if (!api.is_named(of_class, package) || classfile::is_of_the_runtime(of_class)) return {};
   const classfile::ClassFile& c = *api.find(of_class);
   std::vector<LawCase> all;
   std::set<std::string> seen;
@@ -219,6 +267,7 @@ std::vector<LawCase> law_cases(Api& api, const std::string& of_class,
   add_heir_of_collection(api, c, all);
   add_container(api, c, selection, all);
   add_comparator_constants(c, all);
+  all.append_range(checkers_of(api, c, callers::CheckerSign::own_name));
   std::erase_if(all, [&](const LawCase& one) {
     return !selection.has(one.owner, one.constant.empty() ? one.method : one.constant);
   });
