@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "numbers.hpp"
 
+#include <map>
+#include <ranges>
 #include <unordered_set>
 
 #include <heapsum/guard/walk.hpp>
@@ -26,8 +28,10 @@ Formula has_sign(guard::Terms& terms, NumberTerm a, NumberTerm b, Relation sign)
 /// Reads the comparisons of symbols and literals off a path. Only the numbers in other conjuncts need the solver.
 class PathOrder {
  public:
-  PathOrder(const guard::Terms& terms, const guard::Path& path) : terms_(terms) {
-    for (const Formula conjunct : path.conjuncts()) add(conjunct);
+  PathOrder(const guard::Terms& terms, const guard::Path& path, const std::set<Formula>& kept)
+      : terms_(terms) {
+    for (const Formula conjunct : path.conjuncts())
+      if (!kept.contains(conjunct)) add(conjunct);
   }
 
   std::size_t index_of(NumberTerm n) {
@@ -42,12 +46,31 @@ class PathOrder {
     return added;
   }
 
+  /// No integer lies between two successive literals, so 1 < x implies 2 <= x.
+  void close_gaps() {
+    std::map<NumberTerm, std::size_t> literals;
+    for (std::size_t i = 0; i < numbers_.size(); ++i)
+      if (numbers_[i].is_literal() && !numbers_[i].is_float()) literals.emplace(numbers_[i], i);
+    for (const auto& [low, high] : literals | std::views::pairwise)
+      if (are_comparable(low.first, high.first) && low.first.value() + 1 == high.first.value())
+        close_gap(low.second, high.second);
+  }
+
   [[nodiscard]] bool is_tangled(NumberTerm n) const {
     return !n.is_literal() && tangled_.contains({true, n.node()});
   }
   [[nodiscard]] const Relations& order() const { return order_; }
 
  private:
+  void close_gap(std::size_t low, std::size_t high) {
+    for (std::size_t x = 0; x < numbers_.size(); ++x) {
+      if ((order_.between(x, low) & other_than(kGreater)) == 0)
+        order_.narrow(x, high, other_than(kLess));
+      if ((order_.between(x, high) & other_than(kLess)) == 0)
+        order_.narrow(x, low, other_than(kGreater));
+    }
+  }
+
   void add(Formula f) {
     if (f.is_constant()) return;
     const guard::FormulaNode node = terms_.node(f);
@@ -73,6 +96,12 @@ class PathOrder {
 
 }  // namespace
 
+bool keeps_finer_facts(const Surface& surface) {
+  return surface.is_trusting() && !surface.is_pair() &&
+         std::ranges::any_of(surface.members(),
+                             [](const Member& m) { return !m.invariant.empty(); });
+}
+
 void assume(World& world, Run& run, Formula fact) {
   if (fact.is_true() || run.obstacle) return;
   const guard::Verdict found = world.machine().oracle().ask(run.config.path, fact);
@@ -90,13 +119,15 @@ NumberTerm settled(World& world, const Run& run, NumberTerm n) {
   return world.may_hold(path, !terms.equal(n, value)) ? n : value;
 }
 
-Relations order_of(World& world, const Run& run, const std::vector<NumberTerm>& numbers) {
+Relations order_of(World& world, const Run& run, const std::vector<NumberTerm>& numbers,
+                   const std::set<Formula>& kept) {
   guard::Terms& terms = world.terms();
   const guard::Path& path = run.config.path;
-  PathOrder known(terms, path);
+  PathOrder known(terms, path, kept);
   std::vector<std::size_t> indices;
   indices.reserve(numbers.size());
   for (const NumberTerm n : numbers) indices.push_back(known.index_of(n));
+  if (keeps_finer_facts(world.surface())) known.close_gaps();
   Relations order = known.order().among(indices);
   const auto needs_solver = [&](NumberTerm a, NumberTerm b) {
     // The path lacks what follows for integers, as 1 < y does from 0 < x < y.
@@ -114,13 +145,17 @@ Relations order_of(World& world, const Run& run, const std::vector<NumberTerm>& 
   return order;
 }
 
-void assume_order(World& world, Run& run, const std::vector<NumberTerm>& numbers,
-                  const Relations& order) {
+void bound_counters(World& world, Run& run) {
   guard::Terms& terms = world.terms();
   for (const NumberTerm n : run.counters) {
     assume(world, run, terms.less(n, literal_like(n, kLargestCount)));
     assume(world, run, terms.less(literal_like(n, -kLargestCount), n));
   }
+}
+
+void assume_order(World& world, Run& run, const std::vector<NumberTerm>& numbers,
+                  const Relations& order) {
+  guard::Terms& terms = world.terms();
   for (std::size_t i = 0; i < numbers.size(); ++i)
     for (std::size_t j = 0; j < i; ++j) {
       const Relation known = order.between(i, j);

@@ -223,6 +223,7 @@ bool OpaqueSteps::on_element(Run& run, ExprId at, Meaning meaning,
   if (meaning == Meaning::equals) return test(run, a, b, kEqual);
   if (meaning == Meaning::compare) return compare(run, at, a, b);
   if (meaning != Meaning::hash && meaning != Meaning::unbox) return false;
+  has_hashed_ |= meaning == Meaning::hash;
   const std::size_t n = run.element_at(a);
   return finish_step(
       run, n < run.elements.size() ? run.elements[n].hash : run.any_number(world_.terms()));
@@ -342,11 +343,21 @@ bool OpaqueSteps::decide(Run& run, std::size_t a, std::size_t b,
   for (const auto& [relation, result] : cases) {
     if ((known & relation) == 0) continue;
     Run side = run;
-    if (side.relations.narrow(a, b, relation & lawful))
+    const bool are_equal = (known & relation & other_than(kEqual)) == 0;
+    if (side.relations.narrow(a, b, relation & lawful) && (!are_equal || equate_hashes(side, a, b)))
       finish_step(forks_.emplace_back(std::move(side)), result);
   }
   run.config.ends({.kind = semantics::OutcomeKind::infeasible});
   return true;
+}
+
+bool OpaqueSteps::equate_hashes(Run& run, std::size_t a, std::size_t b) {
+  if (!has_hashed_ || !keeps_finer_facts(world_.surface())) return true;
+  const Formula agree = world_.terms().equal(run.elements[a].hash, run.elements[b].hash);
+  const guard::Verdict found = world_.machine().oracle().ask(run.config.path, agree);
+  if (found.answer == guard::Answer::sat)
+    run.config.path = run.config.path.with(agree, found.model);
+  return found.may_hold();
 }
 
 bool OpaqueSteps::look_into(Run& run, Location object) {

@@ -87,6 +87,8 @@ class OpaqueSteps {
   /// Continues with each result whose relation the two elements may have.
   bool decide(Run& run, std::size_t a, std::size_t b,
               std::initializer_list<std::pair<Relation, Value>> cases);
+  /// Equal elements have one hash code. Returns false if the path rules that out.
+  bool equate_hashes(Run& run, std::size_t a, std::size_t b);
   bool look_into(Run& run, Location object);
   const ClassFacts& class_of(const Run& run, Location object);
   /// The object is the obstacle of the run. Its name completes the sentence.
@@ -99,6 +101,7 @@ class OpaqueSteps {
   bool has_compared_ = false, has_random_numbers_ = false, has_one_bin_ = false,
        needs_one_bin_ = false;
   bool has_tested_equality_ = false, has_ordered_ = false, has_called_back_ = false;
+  bool has_hashed_ = false;
 };
 
 }  // namespace heapsum::closure

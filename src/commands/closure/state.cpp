@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "state.hpp"
 
+#include <ranges>
 #include <utility>
 
 #include <heapsum/lower/origin.hpp>
@@ -35,12 +36,28 @@ std::vector<NumberTerm> with_landmarks(std::vector<NumberTerm> symbols, const Fo
   return symbols;
 }
 
+/// Beside a counter, the other symbols get the literals in an order of their own. So a capacity stays at least the size.
+std::vector<NumberTerm> limits_among(World& world, const std::vector<NumberTerm>& symbols,
+                                     const Form& form) {
+  if (!std::ranges::contains(form, Kind::counter, &Cell::kind) ||
+      !keeps_finer_facts(world.surface()))
+    return {};
+  Form rest = form;
+  std::erase_if(rest, [](const Cell& cell) { return cell.kind == Kind::counter; });
+  std::vector<NumberTerm> others;
+  // The number after an element is its hash code.
+  for (const auto& [before, cell] : form | std::views::pairwise)
+    if (cell.kind == Kind::number && before.kind != Kind::element)
+      others.push_back(symbols.at(static_cast<std::size_t>(cell.value)));
+  return with_landmarks(std::move(others), rest);
+}
+
 class StateWriter {
  public:
   StateWriter(World& world, const Constants& constants, Counters& counters, const Run& run)
       : world_(world), constants_(constants), counters_(counters), run_(run) {}
 
-  State state(const Held& held, std::uint32_t bound) && {
+  State state(const Held& held, std::uint32_t bound, Hashing& hashing) && {
     state_.held.assign(held.begin(), held.begin() + kRoots);
     for (std::uint32_t n = 0; n < kRoots; ++n) add_link(n, held.at(n));
     is_in_new_version_ = true;
@@ -74,10 +91,10 @@ class StateWriter {
         (state_.further_held > 0 || (!handles.empty() && !world_.surface().is_pair()));
     world_.count_steps(kStepsOfCell * state_.form.size() + symbols_.size() * symbols_.size());
     if (symbols_.size() > kMostSymbols) state_.flaw = "has too many unknown values";
-    if (state_.size <= bound && state_.flaw.empty())
-      state_.facts = {run_.relations.among(elements_),
-                      order_of(world_, run_, with_landmarks(symbols_, state_.form)),
-                      std::move(handles)};
+    if (state_.size <= bound && state_.flaw.empty()) {
+      state_.facts = facts(hashing.facts_of(run_, symbols_));
+      state_.facts.handles = std::move(handles);
+    }
     return std::move(state_);
   }
 
@@ -86,6 +103,16 @@ class StateWriter {
     std::uint32_t slot;
     NumberTerm value;
   };
+
+  Facts facts(Hashing::Kept kept) {
+    const auto order = [&](const std::vector<NumberTerm>& numbers) {
+      return numbers.empty() ? Relations() : order_of(world_, run_, numbers, kept.conjuncts);
+    };
+    return {.elements = kept.elements.among(elements_),
+            .numbers = order(with_landmarks(kept.ordered, state_.form)),
+            .limits = order(limits_among(world_, kept.ordered, state_.form)),
+            .hashes = std::move(kept.facts)};
+  }
 
   void add(Cell cell) { state_.form.push_back(cell); }
 
@@ -235,7 +262,7 @@ class StateReader {
     run_.config.heap = constants;
   }
 
-  Start start(const Form& form, const Facts& facts) && {
+  Start start(const Form& form, const Facts& facts, Hashing& hashing) && {
     for (const Cell& cell : form) read(cell);
     world_.count_steps(kStepsOfCell * form.size());
     for (const auto& [n, twin] : facts.handles) {
@@ -244,7 +271,10 @@ class StateReader {
     }
     run_.relations = facts.elements;
     run_.symbols_of_state = run_.symbols;
+    bound_counters(world_, run_);
     assume_order(world_, run_, with_landmarks(symbols_, form), facts.numbers);
+    assume_order(world_, run_, limits_among(world_, symbols_, form), facts.limits);
+    hashing.assume_facts(run_, symbols_, facts.hashes);
     assume(world_, run_, has_least_values_);
     return {std::move(run_), held_};
   }
@@ -340,11 +370,11 @@ void Counters::add(FieldOf field) {
 }
 
 State States::after(const Run& run, const Held& held, std::uint32_t bound) {
-  return StateWriter(world_, constants_, counters_, run).state(held, bound);
+  return StateWriter(world_, constants_, counters_, run).state(held, bound, hashing_);
 }
 
 Start States::start_in(const Form& form, const Facts& facts) {
-  return StateReader(world_, constants_.heap()).start(form, facts);
+  return StateReader(world_, constants_.heap()).start(form, facts, hashing_);
 }
 
 bool States::find_counters(const Form& form) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "constants.hpp"
+#include "hashing.hpp"
 
 namespace heapsum::closure {
 
@@ -39,6 +40,8 @@ using Form = std::vector<Cell>;
 
 struct Facts {
   Relations elements{}, numbers{};
+  Relations limits{};              // of the numbers beside counters, and the literals
+  std::vector<HashFact> hashes{};  // sorted
   /// The numbers of the objects that were handed out, in ascending order, each with that of its twin.
   std::vector<std::pair<std::size_t, std::size_t>> handles{};
   callers::IteratorUse iterator{};  // of the detached handle
@@ -46,6 +49,7 @@ struct Facts {
   /// Both belong to one form. A caller with more handles can do all that one with fewer can.
   [[nodiscard]] bool implies(const Facts& other) const {
     return elements.implies(other.elements) && numbers.implies(other.numbers) &&
+           limits.implies(other.limits) && std::ranges::includes(hashes, other.hashes) &&
            std::ranges::includes(other.handles, handles) &&
            iterator.allows_no_more_than(other.iterator);
   }
@@ -93,7 +97,7 @@ class Counters {
 class States {
  public:
   States(World& world, Constants& constants, Counters::Names& counters)
-      : world_(world), constants_(constants), counters_(world, counters) {}
+      : world_(world), constants_(constants), counters_(world, counters), hashing_(world) {}
 
   /// Returns a state that covers the end of the run.
   State after(const Run& run, const Held& held, std::uint32_t bound);
@@ -107,6 +111,7 @@ class States {
   World& world_;
   Constants& constants_;
   Counters counters_;
+  Hashing hashing_;
   std::map<Form, std::map<FieldOf, std::set<std::int64_t>>> values_{};  // by shape
 };
 
