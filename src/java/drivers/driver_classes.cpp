@@ -156,7 +156,10 @@ class DriverAssembler {
     leave(Input::built);
     if (begin != end) {
       main_.code().handlers.push_back({begin, end, main_.next_pc(), classfile::kThrowable});
-      main_.op(Opcode::pop);
+      if (script_.on_throw.code.empty())
+        main_.op(Opcode::pop);
+      else
+        evaluate(script_.on_throw);
     } else if (refusals_.empty()) {
       return;
     }

@@ -51,10 +51,11 @@ const FieldUse& Planner::use_of_entry() {
   return none;
 }
 
-/// Only `scan` keeps the rule. Its laws choose their own calls.
+/// Only `scan` keeps the rule. Its laws choose their own calls, except for that of the checker.
 bool Planner::needs_own_handle(const Member& callee, const Object& on, const ValueType& type) {
-  if (wish_.is_test || wish_.is_careful || wish_.law || api_.access() == Access::package ||
-      on.value.code.empty() || callee.method->flags.is_static() || type.is_primitive)
+  if (wish_.is_test || wish_.is_careful || (wish_.law && wish_.law != Law::checker) ||
+      api_.access() == Access::package || on.value.code.empty() ||
+      callee.method->flags.is_static() || type.is_primitive)
     return false;
   const std::string method = fmt::format("{}{}", callee.method->name, callee.method->descriptor);
   return (callers::is_handle(api_, on.type, type.name) &&

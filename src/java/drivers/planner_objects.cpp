@@ -267,6 +267,11 @@ void Planner::change(const Object& object, Effort effort) {
 bool Planner::add_step(const Object& object, const Member& step, Effort effort) {
   if (step.method == nullptr) return !wish_.is_repeated && assign_field(object, step, effort);
   if (wish_.is_repeated && !is_repeatable_step(object, *step.method)) return false;
+  // The first call of a loop may remove the node that it gets, and the second would then break a correct structure.
+  if (wish_.is_repeated && wish_.law == Law::checker &&
+      std::ranges::any_of(parameter_types(*step.owner, *step.method, {}),
+                          [&](const ValueType& t) { return needs_own_handle(step, object, t); }))
+    return false;
   is_in_loop_ = wish_.is_repeated;
   const Value made = call(step, object, effort);
   is_in_loop_ = false;

@@ -97,6 +97,7 @@ struct Script {
   Block setup{};
   Block last{};  // the call of the method
   std::optional<std::size_t> receiver{};
+  Expression on_throw{};    // if it has code, that takes an exception of the setup from the stack
   std::string accessors{};  // the table of accessors.hpp, for a test whose values are given
 
   /// Returns the text that stands for a slot.

@@ -10,10 +10,25 @@ public final class CheckerLaw {
       Throwable thrown = e.getCause();
       // Any other error is a limit of the run, such as the depth of the stack.
       if (thrown instanceof java.lang.Error && !(thrown instanceof AssertionError)) throw (java.lang.Error) thrown;
-      throw new BrokenLaw("%s() throws %s%s", checker, thrown.getClass().getSimpleName(), lineOf(thrown, checker));
+      throw broken(thrown, checker);
     } catch (IllegalAccessException e) {
       throw new IllegalArgumentException(e);
     }
+  }
+
+  /**
+   * A call has thrown this. The law is broken if a method has called the checker, and that threw. A constructor may refuse its
+   * arguments in this way, and scan reports a failed assertion as a bug.
+   */
+  public static void examine(Throwable thrown, String owner, String checker) {
+    if (thrown instanceof java.lang.Error) return;
+    boolean isInChecker = false;
+    for (StackTraceElement frame : thrown.getStackTrace()) {
+      if (!frame.getClassName().equals(owner)) continue;
+      if (frame.getMethodName().equals("<init>")) return;
+      isInChecker |= frame.getMethodName().equals(checker);
+    }
+    if (isInChecker) throw broken(thrown, checker);
   }
 
   private static java.lang.reflect.Method find(Class<?> type, String name) {
@@ -32,9 +47,10 @@ public final class CheckerLaw {
     return method;
   }
 
-  private static String lineOf(Throwable thrown, String checker) {
+  private static BrokenLaw broken(Throwable thrown, String checker) {
+    String where = "";
     for (StackTraceElement frame : thrown.getStackTrace())
-      if (frame.getMethodName().equals(checker) && frame.getLineNumber() > 0) return " at line " + frame.getLineNumber();
-    return "";
+      if (where.isEmpty() && frame.getMethodName().equals(checker) && frame.getLineNumber() > 0) where = " at line " + frame.getLineNumber();
+    return new BrokenLaw("%s() throws %s%s", checker, thrown.getClass().getSimpleName(), where);
   }
 }

@@ -19,4 +19,14 @@ LawPlanner::Value LawPlanner::checker() {
   return test;
 }
 
+Expression LawPlanner::test_for_throw_of_checker() const {
+  Expression test = string_literal(classfile::java_name(p_.entry_.owner->name));
+  test.append(string_literal(std::string(p_.entry_.method->name)));
+  test.code.push_back({.kind = Operation::Kind::call,
+                       .opcode = classfile::Opcode::invokestatic,
+                       .member = {"heapsumlaws/CheckerLaw", "examine",
+                                  "(Ljava/lang/Throwable;Ljava/lang/String;Ljava/lang/String;)V"}});
+  return test;
+}
+
 }  // namespace heapsum::drivers

@@ -84,6 +84,8 @@ class LawPlanner {
 
   // checkers.cpp
   Value checker();
+  /// A class may call its checker itself, and then no call returns with a broken invariant.
+  [[nodiscard]] Expression test_for_throw_of_checker() const;
 
   // states.cpp
   Expression access(const std::string& type, const Accessor& member, const Values& arguments = {});

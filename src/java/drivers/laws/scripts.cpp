@@ -39,7 +39,9 @@ Result<Script, std::string> LawPlanner::script() && {
     return Failure{std::string("no call changes its input")};
   if (wish.law != Law::collection && wish.law != Law::container) builder_.end_setup();
   builder_.add(Statement::Kind::condition, *tested, 0, Role::tested);
-  return builder_.take({});
+  Script script = builder_.take({});
+  if (wish.law == Law::checker) script.on_throw = test_for_throw_of_checker();
+  return script;
 }
 
 LawPlanner::Value LawPlanner::law() {
