@@ -58,7 +58,8 @@ struct Expression {
   std::string text{};        // Java, in which Script::use stands for slots
   std::string descriptor{};  // "V" if it has no value
   std::vector<Operation> code{};
-  bool may_throw = false;  // as an action of the setup, without ending the driver
+  bool may_throw = false;    // as an action of the setup, without ending the driver
+  std::string plain_text{};  // of a tested condition in Notation::plain, if that differs
 
   [[nodiscard]] bool is_slot() const {
     return code.size() == 1 && code[0].kind == Operation::Kind::slot;
@@ -96,6 +97,7 @@ struct Script {
   Block setup{};
   Block last{};  // the call of the method
   std::optional<std::size_t> receiver{};
+  Expression on_throw{};    // if it has code, that takes an exception of the setup from the stack
   std::string accessors{};  // the table of accessors.hpp, for a test whose values are given
 
   /// Returns the text that stands for a slot.

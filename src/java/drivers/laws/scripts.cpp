@@ -18,6 +18,12 @@ constexpr const char* kUnobservable = "no accessible calls build and observe its
 
 }  // namespace
 
+Expression string_literal(const std::string& text) {
+  return {'"' + text + '"',
+          "Ljava/lang/String;",
+          {{.kind = Operation::Kind::string, .member = {{}, text, {}}}}};
+}
+
 Result<classfile::MethodPlace, std::string> law_entry(Api& api, const DriverWish& wish) {
   for (const auto& [owner, m] : api.methods(*api.find(wish.owner)))
     if (m->code && wish.method == std::string(m->name).append(m->descriptor))
@@ -33,7 +39,9 @@ Result<Script, std::string> LawPlanner::script() && {
     return Failure{std::string("no call changes its input")};
   if (wish.law != Law::collection && wish.law != Law::container) builder_.end_setup();
   builder_.add(Statement::Kind::condition, *tested, 0, Role::tested);
-  return builder_.take({});
+  Script script = builder_.take({});
+  if (wish.law == Law::checker) script.on_throw = test_for_throw_of_checker();
+  return script;
 }
 
 LawPlanner::Value LawPlanner::law() {
@@ -45,6 +53,7 @@ LawPlanner::Value LawPlanner::law() {
     case Law::copy: return copy();
     case Law::collection: return collection();
     case Law::container: return container();
+    case Law::checker: return checker();
   }
   return {};
 }
