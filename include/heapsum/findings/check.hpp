@@ -158,7 +158,7 @@ struct Induction {
   /// The proof is about the structures that the invariant admits. It shows that the method ends, too.
   bool is_any_size = false;
   std::string structures = "trees";  // or "lists", "arrays", "inputs"
-  bool is_depth_open = false;   // on trees: a recursion may grow with each node, and fill the stack
+  bool is_depth_open = false;  // on trees: a recursion may grow with each node, and fill the stack
   std::string why_not_any_size{};  // why there is no such proof; empty if none was tried
   std::set<TrustedFact> trusted{};
   std::vector<std::string> passes{}, other_passes{};  // on trees, if the proof leaves some out
@@ -258,9 +258,10 @@ struct CheckFindings {
   std::optional<Verdict> apart_from_excused{};
   std::vector<std::string> time_limits{};  // that have cut runs on a JVM, as sentences
   bool has_built_inputs = false;
-  bool counts_only_bugs = false;   // by default, so the user has excused no other failure
+  bool counts_only_bugs = false;  // by default, so the user has excused no other failure
   std::vector<std::string> found_checkers{};  // that --keeps has taken without --assume-method
-  std::vector<std::string> built_claims{};    // what holds of the states that calls build, where no proof does
+  std::vector<std::string>
+      built_claims{};              // what holds of the states that calls build, where no proof does
   bool suits_built_inputs = true;  // a hint may recommend that option
 
   /// Returns the verdict that chooses the exit code.

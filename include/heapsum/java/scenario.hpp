@@ -65,7 +65,7 @@ struct Scenario {
   std::vector<std::string> statements{};
   Outcome outcome{};
   std::vector<KeptInvariant> kept{};
-  callers::Calls calls{};  // the statements as data
+  callers::Calls calls{};   // the statements as data
   bool skips_call = false;  // a replay only tests `kept` on the input
 };
 

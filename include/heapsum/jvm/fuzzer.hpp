@@ -96,7 +96,7 @@ struct WalkWish {
     failures,  // `names` are the members that may get another instance's handle
     law,       // the same for breaches of the collection law
     checks,  // of a class that has had a search of states; `names` are "p.Thrown p.C LINE" for what it has seen
-    keeps,  // the same for --keeps: each live object is tested after every call
+    keeps,     // the same for --keeps: each live object is tested after every call
     as_before  // the walks of the last request go on
   };
 

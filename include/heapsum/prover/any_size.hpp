@@ -20,10 +20,11 @@ struct SizeTask {
   const syntax::Program& program;
   const syntax::Roles& roles;
   Rules::Invariants invariants = Rules::Invariants::asserted;
-  std::set<syntax::ExprId> refusals{};          // throws that may occur on any input
-  std::set<syntax::ExprId> refusals_of_null{};  // failures that may occur if one of the next is null
-  std::set<std::size_t> null_arguments{};       // the first parameter is 1
-  std::optional<syntax::ExprId> only_at{};      // no other failure matters
+  std::set<syntax::ExprId> refusals{};  // throws that may occur on any input
+  std::set<syntax::ExprId>
+      refusals_of_null{};                   // failures that may occur if one of the next is null
+  std::set<std::size_t> null_arguments{};   // the first parameter is 1
+  std::optional<syntax::ExprId> only_at{};  // no other failure matters
   bool has_lawful_elements = false;
   /// These return an empty string for what the source lacks.
   std::function<std::string(const std::string&)> name_of_variable{};

@@ -16,8 +16,9 @@ class SizeProver {
  public:
   SizeProver(const SizeTask& task, Meter& meter)
       : task_(task),
-        evaluator_(task.program, nullptr, meter, none_,
-                   {.has_stack = task.program.is_from_class_files(), .invariants = task.invariants}) {}
+        evaluator_(
+            task.program, nullptr, meter, none_,
+            {.has_stack = task.program.is_from_class_files(), .invariants = task.invariants}) {}
 
   void run(SizeProof& proof) {
     using enum semantics::OutcomeKind;
@@ -28,7 +29,8 @@ class SizeProver {
     proof.keeps_invariants = !proof.open && !task_.only_at;
     proof.needs_bound = p_.shared.solver.needs_bound();
     if (!proof.open)
-      proof.open = first_open([&](const Obligation& o) { return o.kind != unsupported && !is_kept(o); });
+      proof.open =
+          first_open([&](const Obligation& o) { return o.kind != unsupported && !is_kept(o); });
     if (proof.open) return;
     proof.owned_parameters = owned_parameters();
     proof.needs_bound = p_.shared.solver.needs_bound();
@@ -53,13 +55,15 @@ class SizeProver {
         (o.kind == exception && task_.refusals.contains(o.where)))
       return kFalse;
     Term when = r.when;
-    if ((o.kind == exception || o.kind == null_dereference) && task_.refusals_of_null.contains(o.where))
+    if ((o.kind == exception || o.kind == null_dereference) &&
+        task_.refusals_of_null.contains(o.where))
       for (const std::size_t slot : task_.null_arguments)
         when = t_.both(when, t_.no(t_.equal(p_.operands.at(slot).term, kZero)));
     return when;
   }
 
-  std::optional<SizeProof::Open> first_open(const std::function<bool(const Obligation&)>& is_meant) {
+  std::optional<SizeProof::Open> first_open(
+      const std::function<bool(const Obligation&)>& is_meant) {
     std::vector<std::pair<const Obligation*, Term>> cases;
     Term some = kFalse;
     for (const Evaluation::Reached& r : evaluator_.result().obligations)
@@ -67,12 +71,14 @@ class SizeProver {
         some = t_.either(some, cases.emplace_back(&r.obligation, unexcused(r)).second);
     const auto model = p_.shared.solver.model_of(some);
     if (!model) return {};
-    const auto open = std::ranges::find_if(cases, [&](const auto& one) { return (*model)(one.second); });
+    const auto open =
+        std::ranges::find_if(cases, [&](const auto& one) { return (*model)(one.second); });
     if (open == cases.end()) throw GiveUp{"a model does not fit its query"};
     return described(*open->first, *model);
   }
 
-  [[nodiscard]] SizeProof::Open described(const Obligation& o, const Instances::Model& model) const {
+  [[nodiscard]] SizeProof::Open described(const Obligation& o,
+                                          const Instances::Model& model) const {
     if (o.kind == semantics::OutcomeKind::unsupported)
       return p_.obstacles.contains(o.where)
                  ? SizeProof::Open{What::loop, o.where, p_.obstacles.at(o.where)}
@@ -104,7 +110,8 @@ class SizeProver {
         return m.objects.common(walk.root.kinds, given.kinds) != Kinds{};
       };
       if (std::ranges::none_of(p_.shared.walks, may_have_it)) continue;
-      const Term is_owned = t_.either(t_.equal(given.term, kZero), p_.loops.was_checked(given.term));
+      const Term is_owned =
+          t_.either(t_.equal(given.term, kZero), p_.loops.was_checked(given.term));
       if (p_.shared.solver.refutes(t_.both(writes, t_.no(is_owned)))) all.insert(slot);
     }
     return all;

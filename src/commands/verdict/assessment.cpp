@@ -180,8 +180,9 @@ class Assessor {
         return false;
       return is_safe || is_at_settled_property(failure.defect);
     };
-    const bool is_conditional = std::ranges::any_of(
-        table_.premises(), [](const Premise& p) { return p.verdict != report::Verdict::safe && !p.is_of_depth; });
+    const bool is_conditional = std::ranges::any_of(table_.premises(), [](const Premise& p) {
+      return p.verdict != report::Verdict::safe && !p.is_of_depth;
+    });
     if (!is_conditional && std::ranges::any_of(table_.confirmed(), refutes)) refute();
     found_.coverage = Coverage::open;
   }

@@ -43,7 +43,8 @@ std::optional<Implied> implied_by(std::string_view method) {
 }
 
 bool only_clears_marks(const Method& method) {
-  return method.name.starts_with(kClearPrefix) && implied_by(method.name.substr(kClearPrefix.size()));
+  return method.name.starts_with(kClearPrefix) &&
+         implied_by(method.name.substr(kClearPrefix.size()));
 }
 
 std::string meaning_of(const Program& program, MethodId implied) {

@@ -165,7 +165,7 @@ std::set<std::string> Fuzzer::shown_branches(const DriverClasses& driver,
 
 Fuzzed Fuzzer::walk(const WalkWish& wish, const cage::Patience& patience) {
   constexpr std::array kAims{"differences", "other-results", "tests", "failures",
-                             "law",         "checks", "keeps", "-"};
+                             "law",         "checks",        "keeps", "-"};
   const std::string both =
       class_path_ + (wish.other_class_path.empty() ? "" : ":") + wish.other_class_path;
   const std::vector<std::string> parts = parts_of(both);

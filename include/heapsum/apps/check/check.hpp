@@ -63,11 +63,11 @@ struct Settings {
   /// one of its kind and source location. One call at a time.
   std::function<void(const report::CheckFindings&)> on_interim{};
   bool has_built_inputs = false;
-  bool counts_only_bugs = false;   // as the default of --inputs built
-  bool excuses_refusals = false;   // as the default of --keeps
-  bool is_selection = false;       // as in syntax::Keeps
-  bool assumes_separation = true;  // with --keeps: no two objects of the input share a part
-  bool admits_walks = false;       // with --keeps: no option replaces code or restricts the calls
+  bool counts_only_bugs = false;    // as the default of --inputs built
+  bool excuses_refusals = false;    // as the default of --keeps
+  bool is_selection = false;        // as in syntax::Keeps
+  bool assumes_separation = true;   // with --keeps: no two objects of the input share a part
+  bool admits_walks = false;        // with --keeps: no option replaces code or restricts the calls
   bool has_found_checkers = false;  // and no --assume-method has named them
 };
 

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 #include <array>
-#include <ranges>
 #include <iterator>
 #include <map>
 #include <memory>
+#include <ranges>
 
 #include <fmt/format.h>
 
@@ -247,7 +247,8 @@ struct Run {
   void walk_first() { broken = by_calls.emplace(targets, settings, end, java.get()).walk_first(); }
   void search() {
     checked = in_rounds(supply, settings, {java.get(), job, broken}, assuming, invariants);
-    if (for_page != nullptr && !supply.has_failed()) *for_page = shown_on_page(supply, checked, end);
+    if (for_page != nullptr && !supply.has_failed())
+      *for_page = shown_on_page(supply, checked, end);
   }
   void find_idle_loops() { add_idle_loops(supply, settings, end, java.get(), checked); }
   void walk_last() { by_calls.value().add_walks(checked); }

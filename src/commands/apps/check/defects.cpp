@@ -29,10 +29,10 @@
 #include "keeping/breakage.hpp"
 #include "keeping/refusals.hpp"
 #include "labels/endless.hpp"
+#include "method.hpp"
 #include "obligations.hpp"
 #include "stack.hpp"
 #include "values.hpp"
-#include "method.hpp"
 
 namespace heapsum::check {
 

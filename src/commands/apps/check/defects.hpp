@@ -10,9 +10,9 @@
 
 #include <heapsum/task/desk.hpp>
 
+#include "attempt/request.hpp"
 #include "keeping/kept_paths.hpp"
 #include "ledger.hpp"
-#include "attempt/request.hpp"
 
 namespace heapsum::check {
 

@@ -64,7 +64,8 @@ class Makers {
       };
       std::vector<Defect*> others;
       for (Defect* d : defects_of(t, findings))
-        if (!d->kept.breakage && d->made_by.empty() && (settings_.calls || d->kept.needs_inner_fields))
+        if (!d->kept.breakage && d->made_by.empty() &&
+            (settings_.calls || d->kept.needs_inner_fields))
           others.push_back(d);
         else if (d->kept.breakage && d->made_by.empty() && d->kept.implied.empty() &&
                  is_about_receiver(d->scenario.kept.front()))

@@ -273,9 +273,10 @@ class Checker {
   /// Higher bounds may decide it, or show more of its defects.
   [[nodiscard]] bool is_open(const CheckedMethod& m) const {
     if (m.is_stopped() || !m.left_out_by().any()) return false;
-    if (apart_from_refusals(settings_, m.table) == Verdict::within_bounds && settings_.raised.any()) return true;
-    return is_patient() ||
-           (apart_from_refusals(settings_, m.table) == Verdict::inconclusive && m.table.unconfirmed().empty());
+    if (apart_from_refusals(settings_, m.table) == Verdict::within_bounds && settings_.raised.any())
+      return true;
+    return is_patient() || (apart_from_refusals(settings_, m.table) == Verdict::inconclusive &&
+                            m.table.unconfirmed().empty());
   }
 
   [[nodiscard]] bool is_violated(const CheckedMethod& m) const {

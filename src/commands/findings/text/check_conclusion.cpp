@@ -165,7 +165,8 @@ class CheckConclusion {
     for (const MethodCheck& m : f_.methods) {
       if (is_by_class_ && (is_built(m) || m.verdict <= Verdict::within_bounds)) continue;
       say("", "{}  {}  {}", padded(m.entry, widest),
-          m.vacuous ? ink_.warning(padded("vacuous", 12)) : padded_verdict(shown_verdict(m)), looked_at(m));
+          m.vacuous ? ink_.warning(padded("vacuous", 12)) : padded_verdict(shown_verdict(m)),
+          looked_at(m));
       details(m);
     }
   }

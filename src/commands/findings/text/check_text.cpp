@@ -12,9 +12,9 @@
 #include <heapsum/findings/check.hpp>
 
 #include <algorithm>
-#include <ranges>
 #include <cctype>
 #include <functional>
+#include <ranges>
 #include <sstream>
 #include <utility>
 

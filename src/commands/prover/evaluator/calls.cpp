@@ -145,8 +145,10 @@ Value Evaluator::activate(State& s, ExprId at, syntax::MethodId method, std::vec
   s.variables.resize(callee.locals);
   const std::size_t from = flights_.size();
   const bool is_loop = positions_ && (positions_->is_assuming || asserted_) &&
-                       positions_->tail_calls.contains(method) && !positions_->tail_calls[method].empty();
-  const Value v = is_loop ? tail_loop(s, *positions_->tail_calls[method].begin()) : eval(s, callee.body);
+                       positions_->tail_calls.contains(method) &&
+                       !positions_->tail_calls[method].empty();
+  const Value v =
+      is_loop ? tail_loop(s, *positions_->tail_calls[method].begin()) : eval(s, callee.body);
   stack_.pop_back();
   for (Flight& flight : std::span(flights_).subspan(from))
     if (flight.to.is != Target::Is::call) flight.state.variables = caller;

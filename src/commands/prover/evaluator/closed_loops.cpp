@@ -15,7 +15,8 @@ namespace {
 
 /// A skipped printer leaves its builder as it was, so no other code may look into one.
 bool may_skip_printers(const syntax::Program& program, const syntax::Roles& roles) {
-  const syntax::CallGraph code(program, {.is_left_out = [&](const syntax::Invoke&, syntax::MethodId m) {
+  const syntax::CallGraph code(program,
+                               {.is_left_out = [&](const syntax::Invoke&, syntax::MethodId m) {
                                  return roles.printers.contains(m);
                                }});
   return std::ranges::none_of(code.reached(program[program.entry].body), [&](syntax::MethodId m) {
@@ -63,7 +64,9 @@ void Evaluator::closed_loop(State entry, ExprId head, const Body& body) {
                                                  std::views::transform(p.task.name_of_variable));
     using enum LoopToProve::Role;
     proved = p.loops.prove({{entry, variable_types(), trial, m_.tick()},
-                            p.is_assuming ? of_assumed_invariant : asserted_ ? of_asserted_invariant : of_method,
+                            p.is_assuming ? of_assumed_invariant
+                            : asserted_   ? of_asserted_invariant
+                                          : of_method,
                             names,
                             std::bind_front(&Evaluator::name_of_field, this),
                             run,
@@ -140,7 +143,8 @@ std::optional<Value> Evaluator::by_role(State& s, ExprId at, syntax::MethodId me
   ByPositions& p = *positions_;
   const syntax::Roles& roles = p.task.roles;
   const syntax::Method& callee = program_[method];
-  if (const auto value = p.is_assuming || asserted_ ? in_invariant(s, at, method, values) : std::nullopt)
+  if (const auto value =
+          p.is_assuming || asserted_ ? in_invariant(s, at, method, values) : std::nullopt)
     return value;
   // Its ghost fields only relate its facts to those of later reads, so without its writes less is assumed.
   if (p.is_in_loop && roles.facts.contains(method)) {
@@ -152,7 +156,8 @@ std::optional<Value> Evaluator::by_role(State& s, ExprId at, syntax::MethodId me
   if (const auto sign = roles.signs.find(method); sign != roles.signs.end()) {
     const auto [symbol, is_new] = p.signs.try_emplace(method);
     if (is_new)
-      symbol->second = t_.declare({false, sign->second < 0 ? Range{INT32_MIN, -1} : Range{1, INT32_MAX}});
+      symbol->second =
+          t_.declare({false, sign->second < 0 ? Range{INT32_MIN, -1} : Range{1, INT32_MAX}});
     return Value{t_.apply(symbol->second, {values[1].term})};
   }
   const syntax::Type result = callee.result.resolved;
@@ -174,8 +179,10 @@ std::optional<Value> Evaluator::on_set(State& s, syntax::MethodId method,
   const bool is_size = p.task.roles.set_sizes.contains(method);
   if (!is_size && (role == p.task.roles.on_sets.end() || role->second == constructs)) return {};
   if (!p.sets)
-    p.sets = {m_.heap.add({.sort = kBool, .is_indexed = true, .is_ghost = true, .index = reference_in(kLongs)}),
-              m_.heap.add({.sort = {false, kInts}, .is_ghost = true})};
+    p.sets = {
+        m_.heap.add(
+            {.sort = kBool, .is_indexed = true, .is_ghost = true, .index = reference_in(kLongs)}),
+        m_.heap.add({.sort = {false, kInts}, .is_ghost = true})};
   const Cell size{p.sets->second, values[1]};
   if (is_size) return m_.load(s, size);
   const Cell member{p.sets->first, values[1], values[2].term};
@@ -185,7 +192,8 @@ std::optional<Value> Evaluator::on_set(State& s, syntax::MethodId method,
       s, was_there.term, [](State&) { return Value{kFalse}; },
       [&](State& x) {
         m_.heap.write(x.logs, member, {kTrue});
-        m_.heap.write(x.logs, size, {t_.wrapped(t_.sum(m_.load(x, size).term, t_.number(1)), kInts)});
+        m_.heap.write(x.logs, size,
+                      {t_.wrapped(t_.sum(m_.load(x, size).term, t_.number(1)), kInts)});
         return Value{kTrue};
       });
 }

@@ -69,8 +69,9 @@ struct ByPositions {
   LoopProver loops{shared};
   std::map<syntax::ExprId, std::vector<std::string>> sentences{};  // by the head of the loop
   std::map<syntax::ExprId, std::string> obstacles{};
-  std::vector<std::pair<syntax::ExprId, Term>> tests{};  // of asserted invariants, with their path conditions
-  std::vector<Value> operands{};                         // of the entry, by slot
+  std::vector<std::pair<syntax::ExprId, Term>>
+      tests{};                    // of asserted invariants, with their path conditions
+  std::vector<Value> operands{};  // of the entry, by slot
   std::map<syntax::MethodId, Symbol> signs{};
   std::optional<std::pair<ColumnId, ColumnId>> sets{};  // their members and their sizes
   std::map<syntax::MethodId, std::set<syntax::ExprId>> tail_calls{};

@@ -96,7 +96,8 @@ Term Terms::choice(Term condition, Term a, Term b) {
   const Range range{std::min(x.sort.range.low, y.sort.range.low),
                     std::max(x.sort.range.high, y.sort.range.high)};
   return make({Op::choice, 0, {condition, a, b}},
-              {false, range, x.sort.is_nonzero && y.sort.is_nonzero, x.sort.is_reference || y.sort.is_reference});
+              {false, range, x.sort.is_nonzero && y.sort.is_nonzero,
+               x.sort.is_reference || y.sort.is_reference});
 }
 
 Term Terms::equal(Term a, Term b, int depth) {

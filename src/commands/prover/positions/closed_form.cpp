@@ -36,7 +36,8 @@ void ClosedForm::guess_sweeps() {
 void ClosedForm::give_up(ColumnId column) {
   const Column& of = m_.heap[column];
   if (!columns_[column].free)
-    columns_[column].free = t_.declare(of.is_reference ? any_reference(loop_.time) : of.sort, loop_.time);
+    columns_[column].free =
+        t_.declare(of.is_reference ? any_reference(loop_.time) : of.sort, loop_.time);
 }
 
 std::vector<Value> ClosedForm::fixed_objects(ColumnId column) const {
@@ -67,7 +68,8 @@ Term ClosedForm::is_in_frame(const Cell& cell) const {
   if (written == columns_.end() || !written->second.free) return kFalse;
   const std::vector<Value> objects = fixed_objects(cell.column);
   Term some = Terms::truth(objects.empty());
-  for (const Value object : objects) some = t_.either(some, t_.equal(object.term, cell.object.term));
+  for (const Value object : objects)
+    some = t_.either(some, t_.equal(object.term, cell.object.term));
   return some;
 }
 
@@ -116,7 +118,8 @@ GuessedState ClosedForm::at(Term iteration) {
     Place& place = part.place;
     if (!place.slot) place.kinds = m_.objects.joined(place.kinds, guess.written[place.cell.column]);
     const Term value = value_at(part, iteration);
-    if (place.slot || iteration != kZero || value != place.first.term) place.set(guess.state, value, m_);
+    if (place.slot || iteration != kZero || value != place.first.term)
+      place.set(guess.state, value, m_);
     if (place.slot && part.form == Part::Form::free) guess.free_slots.insert(*place.slot);
   }
   guess.is_free = [this](const Cell& cell) {
@@ -139,7 +142,8 @@ bool ClosedForm::replace_refuted(const State& real, const GuessedState& guessed,
   Part* wrong = nullptr;
   for (Part& part : parts_)
     if (part.form != Part::Form::free &&
-        (wrong == nullptr || part.form == Part::Form::cursor || wrong->form == Part::Form::derived) &&
+        (wrong == nullptr || part.form == Part::Form::cursor ||
+         wrong->form == Part::Form::derived) &&
         !model(t_.equal(part.place.in(real, m_).term, part.place.in(guessed.state, m_).term)))
       wrong = &part;
   if (wrong != nullptr) {

@@ -20,7 +20,8 @@ Term Positions::lazily_wrapped(Term number, Range range) {
     const auto is_exact = [=, this](Term n) {
       return t.either(fits(n), t.equal(t.apply(wrap, {n}), t.wrapped(n, range)));
     };
-    solver.add({is_exact, {{wrap, [](const Node& node) { return std::vector{node.operands[0]}; }}}});
+    solver.add(
+        {is_exact, {{wrap, [](const Node& node) { return std::vector{node.operands[0]}; }}}});
   }
   if (t.is_constant(number)) return t.wrapped(number, range);
   return t.known_within(t.choice(fits(number), number, t.apply(at->second, {number})), range);
@@ -129,12 +130,13 @@ Rule Positions::rule_of(Term variable, Term formula, std::function<Term(Term)> g
         known.push_back(inverse);
   }
   for (const auto& [read, all] : inverses)
-    rule.triggers.push_back({read.first, [this, given, operand = read.second, all](const Node& node) {
-                               Substitution at(t, {{given, node.operands.at(operand)}});
-                               std::vector<Term> values = all;
-                               for (Term& value : values) value = at(value);
-                               return values;
-                             }});
+    rule.triggers.push_back(
+        {read.first, [this, given, operand = read.second, all](const Node& node) {
+           Substitution at(t, {{given, node.operands.at(operand)}});
+           std::vector<Term> values = all;
+           for (Term& value : values) value = at(value);
+           return values;
+         }});
   return rule;
 }
 

@@ -49,6 +49,8 @@ class Positions {
 };
 
 /// It is a multiple of the size of a type, by which a number wraps around.
-inline bool is_wrap(Wide constant) { return constant > INT32_MAX + Wide{1} || constant < INT32_MIN; }
+inline bool is_wrap(Wide constant) {
+  return constant > INT32_MAX + Wide{1} || constant < INT32_MIN;
+}
 
 }  // namespace heapsum::prover

@@ -38,7 +38,8 @@ void bound_counters(const State& s, Value object, syntax::ClassId of, Positions&
     const syntax::Field& declared = syntax::field(program, field);
     if (declared.is_gap() || declared.is_ghost) continue;
     const syntax::Type type = declared.type.resolved;
-    const Term value = p.m.heap.read(s.logs, {p.m.column(p.m.field(of, field.second)), object}).term;
+    const Term value =
+        p.m.heap.read(s.logs, {p.m.column(p.m.field(of, field.second)), object}).term;
     if (type.kind == syntax::Type::Kind::object && syntax::is_array(program, type.of))
       lengths.push_back(t.choice(t.equal(value, kZero), t.number(-1), p.m.length_of(value)));
     else if (type.kind == syntax::Type::Kind::integer && !jumping.contains(field))

@@ -24,7 +24,8 @@ Differences differences(const State& real, const GuessedState& guessed, Memory& 
   for (const ColumnId column : changed_columns(real, guessed.state)) {
     Sort any_object = any_reference(m.now());
     any_object.is_nonzero = true;
-    const Cell cell{column, {t.fresh(any_object, m.now()), m.objects.every_kind()},
+    const Cell cell{column,
+                    {t.fresh(any_object, m.now()), m.objects.every_kind()},
                     m.heap[column].is_indexed ? t.fresh(m.heap[column].index, m.now()) : kZero};
     const Term is_same =
         t.equal(m.heap.read(real.logs, cell).term, m.heap.read(guessed.state.logs, cell).term);
@@ -44,9 +45,9 @@ bool admits_kinds(const State& head, const State& back, const GuessedState& gues
     const Heap::Changes changes = m.heap.changes(column, head.logs, back.logs);
     const auto kinds = guessed.written.find(column);
     return !changes.has_bulk &&
-           std::ranges::all_of(changes.values,
-                               std::bind_front(admits, kinds == guessed.written.end() ? Kinds{}
-                                                                                      : kinds->second));
+           std::ranges::all_of(
+               changes.values,
+               std::bind_front(admits, kinds == guessed.written.end() ? Kinds{} : kinds->second));
   });
 }
 

@@ -16,7 +16,8 @@ struct GuessedState {
   State state;
   std::set<std::size_t> free_slots{};
   std::function<Term(const Cell&)> is_free{};
-  std::map<ColumnId, Kinds> written{};  // the kinds that it admits for the values that the loop writes
+  std::map<ColumnId, Kinds>
+      written{};  // the kinds that it admits for the values that the loop writes
 };
 
 struct Differences {

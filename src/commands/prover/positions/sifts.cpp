@@ -49,8 +49,9 @@ class MovedClause {
   [[nodiscard]] Term holds(const State& s, std::size_t replaced = 0, Term value = kNoTerm) const {
     Substitution::Pairs all = pairs_;
     for (std::size_t n = 0; n < cells.size(); ++n)
-      all.emplace_back(clause_.elements[n],
-                       n == replaced && value != kNoTerm ? value : m_.heap.read(s.logs, cells[n]).term);
+      all.emplace_back(clause_.elements[n], n == replaced && value != kNoTerm
+                                                ? value
+                                                : m_.heap.read(s.logs, cells[n]).term);
     return m_.t.implies(domain, Substitution(m_.t, all)(clause_.test));
   }
 
@@ -75,8 +76,8 @@ class MovedClause {
 
 class SiftGuesses {
  public:
-  SiftGuesses(const LoopUnderProof& loop, const ClosedForm& form, std::span<const std::string> names,
-              Positions& p)
+  SiftGuesses(const LoopUnderProof& loop, const ClosedForm& form,
+              std::span<const std::string> names, Positions& p)
       : loop_(loop), form_(form), names_(names), p_(p) {
     for (const ClosedForm::Part& part : form.parts())
       if (!part.place.is_reference && !part.place.sort.is_bool) indices_.push_back(&part);
@@ -104,7 +105,8 @@ class SiftGuesses {
 
   [[nodiscard]] Term at_entry(Term field) const {
     const Node read = t_[field];
-    const Cell cell{m_.heap.column_read_by(read).value(), {read.operands[0], m_.objects.every_kind()}};
+    const Cell cell{m_.heap.column_read_by(read).value(),
+                    {read.operands[0], m_.objects.every_kind()}};
     return m_.heap.read(loop_.entry.logs, cell).term;
   }
 
@@ -144,14 +146,20 @@ class SiftGuesses {
     for (const ClosedForm::Part* index : indices_) bounds.emplace(index->place.first.term, "");
     for (const ClosedForm::Part* index : indices_) {
       if (index->form != ClosedForm::Part::Form::free) continue;
-      const OfState value = [&m = m_, place = index->place](const State& s) { return place.in(s, m).term; };
+      const OfState value = [&m = m_, place = index->place](const State& s) {
+        return place.in(s, m).term;
+      };
       for (const auto& [bound, text] : bounds)
-        add_comparisons(value, name_of(index->place), [bound](const State&) { return bound; }, text);
+        add_comparisons(
+            value, name_of(index->place), [bound](const State&) { return bound; }, text);
       for (const ClosedForm::Part* other : indices_)
         if (other != index)
           add_comparisons(
               value, name_of(index->place),
-              [&m = m_, place = other->place](const State& s) { return m.t.sum(place.in(s, m).term, m.t.number(1)); }, "");
+              [&m = m_, place = other->place](const State& s) {
+                return m.t.sum(place.in(s, m).term, m.t.number(1));
+              },
+              "");
     }
   }
 
@@ -160,9 +168,12 @@ class SiftGuesses {
     const auto text = [&](const char* relation) {
       return left.empty() || right.empty() ? "" : fmt::format("{} {} {}", left, relation, right);
     };
-    all_.push_back({[=, &t = t_](const State& s) { return t.less(a(s), b(s)); }, kNoTerm, text("<")});
-    all_.push_back({[=, &t = t_](const State& s) { return t.at_most(a(s), b(s)); }, kNoTerm, text("<=")});
-    all_.push_back({[=, &t = t_](const State& s) { return t.at_most(b(s), a(s)); }, kNoTerm, text(">=")});
+    all_.push_back(
+        {[=, &t = t_](const State& s) { return t.less(a(s), b(s)); }, kNoTerm, text("<")});
+    all_.push_back(
+        {[=, &t = t_](const State& s) { return t.at_most(a(s), b(s)); }, kNoTerm, text("<=")});
+    all_.push_back(
+        {[=, &t = t_](const State& s) { return t.at_most(b(s), a(s)); }, kNoTerm, text(">=")});
   }
 
   // PROVE prove/sift                                           ours
@@ -172,13 +183,17 @@ class SiftGuesses {
   void add_of_clause(const Moved& clause, const Place& index) {
     const OfState k = [&m = m_, index](const State& s) { return index.in(s, m).term; };
     const std::string name = name_of(index);
-    all_.push_back({[=, &t = t_](const State& s) { return t.implies(clause->meets(k(s), {}), clause->holds(s)); },
-                    variable_, name.empty() ? "" : "a test of the invariant holds away from " + name});
+    all_.push_back({[=, &t = t_](const State& s) {
+                      return t.implies(clause->meets(k(s), {}), clause->holds(s));
+                    },
+                    variable_,
+                    name.empty() ? "" : "a test of the invariant holds away from " + name});
     for (std::size_t n = 0; n < clause->cells.size(); ++n) {
       const auto add = [&](const std::function<std::pair<Term, Term>(const State&)>& instead) {
         all_.push_back({[=, &t = t_](const State& s) {
                           const auto [when, value] = instead(s);
-                          return t.implies(t.both(when, clause->meets(k(s), n)), clause->holds(s, n, value));
+                          return t.implies(t.both(when, clause->meets(k(s), n)),
+                                           clause->holds(s, n, value));
                         },
                         variable_});
       };

@@ -50,10 +50,10 @@ bool renew_cells(std::vector<Place>& all, const LoopUnderProof& loop, const Stat
     for (const Cell& cell : m.heap.changes(column, start.logs, back.logs).cells)
       if (std::max(m.t[cell.object.term].time, m.t[cell.index].time) < loop.time)
         fixed.push_back(cell);
-  bool has_changed = std::erase_if(all, [&](const Place& place) {
-                       return !place.slot && std::ranges::none_of(
-                                                 fixed, std::bind_front(&Place::is_at, &place));
-                     }) > 0;
+  bool has_changed =
+      std::erase_if(all, [&](const Place& place) {
+        return !place.slot && std::ranges::none_of(fixed, std::bind_front(&Place::is_at, &place));
+      }) > 0;
   for (const Cell& cell : fixed) {
     if (std::ranges::any_of(all, [&](const Place& place) { return place.is_at(cell); })) continue;
     const Column& column = m.heap[cell.column];

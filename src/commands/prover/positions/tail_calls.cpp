@@ -18,14 +18,17 @@ std::optional<bool> constant_result(const syntax::Program& program, syntax::Expr
   const syntax::Node& node = program[e].node;
   if (const auto* constant = std::get_if<syntax::Boolean>(&node)) return constant->value;
   if (const auto* variable = std::get_if<syntax::Variable>(&node))
-    return assigned && assigned->first == variable->slot ? std::optional(assigned->second) : std::nullopt;
+    return assigned && assigned->first == variable->slot ? std::optional(assigned->second)
+                                                         : std::nullopt;
   if (const auto* jump = std::get_if<syntax::Goto>(&node); jump != nullptr && !jump->back)
     return constant_result(
-        program, std::get<syntax::Blocks>(program[jump->blocks].node).blocks[jump->target].body, assigned);
+        program, std::get<syntax::Blocks>(program[jump->blocks].node).blocks[jump->target].body,
+        assigned);
   const auto* steps = std::get_if<syntax::Begin>(&node);
   if (steps == nullptr || steps->body.size() != 2) return {};
   const auto* first = std::get_if<syntax::Assign>(&program[steps->body[0]].node);
-  const auto* value = first != nullptr ? std::get_if<syntax::Boolean>(&program[first->value].node) : nullptr;
+  const auto* value =
+      first != nullptr ? std::get_if<syntax::Boolean>(&program[first->value].node) : nullptr;
   if (value == nullptr) return {};
   return constant_result(program, steps->body[1], std::pair(first->slot, value->value));
 }

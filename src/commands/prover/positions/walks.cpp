@@ -28,7 +28,8 @@ Walk::Walk(Memory& m, Instances& solver, Link of_link, Value of_root)
         t.implies(solver.bound(), t.at_most(length, t.number(Wide{1} << kBitsOfElements)))})
     t.add_fact(length, {fact});
   const auto shifted = [&t](Wide by) {
-    return [&t, by](const Node& node) { return std::vector{t.sum(node.operands[0], t.number(by))}; };
+    return
+        [&t, by](const Node& node) { return std::vector{t.sum(node.operands[0], t.number(by))}; };
   };
   solver.add({std::bind_front(&Walk::distinct_at, this), {{at_, shifted(0)}}});
   solver.add({std::bind_front(&Walk::linked_at, this), {{at_, shifted(0)}, {at_, shifted(-1)}}});
@@ -39,7 +40,7 @@ Term Walk::has(Term node) const {
   if (t[node].sort.range.high <= 0) return kFalse;
   const Term position = position_of(node);
   return t.both(t.no(t.equal(node, kZero)),
- t.both(t.less(position, length), t.equal(at(position), node)));
+                t.both(t.less(position, length), t.equal(at(position), node)));
 }
 
 Term Walk::next(Term node) const {

@@ -60,7 +60,8 @@ Wide ModelValues::asked(const Node& node) {
   z3::expr_vector arguments(z3_.context());
   for (const Term operand : node.operands) {
     if (operand == kNoTerm) continue;
-    const auto known = t_[operand].sort.is_reference ? references_.find(of(operand)) : references_.end();
+    const auto known =
+        t_[operand].sort.is_reference ? references_.find(of(operand)) : references_.end();
     arguments.push_back(known != references_.end() ? known->second : z3_.numeral(of(operand)));
   }
   return at->second = number_of(model_.eval(z3_.built(node, arguments), true));

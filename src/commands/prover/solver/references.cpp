@@ -26,7 +26,8 @@ z3::expr ReferenceTranslation::is_allocated(const z3::expr& reference) {
 
 z3::expr ReferenceTranslation::as_reference(const z3::expr& e) {
   if (is_of_references(e)) return e;
-  return is_numeral_zero(e) ? object(0) : context().function("object", context().int_sort(), sort())(e);
+  return is_numeral_zero(e) ? object(0)
+                            : context().function("object", context().int_sort(), sort())(e);
 }
 
 z3::expr ReferenceTranslation::as_number(const z3::expr& e) {
@@ -49,7 +50,8 @@ z3::expr ReferenceTranslation::built(const Node& node, const z3::expr_vector& of
   if (node.op == Op::apply && node.sort.is_reference) {
     z3::sort_vector domain(context());
     for (const z3::expr& argument : of) domain.push_back(argument.get_sort());
-    return context().function(context().int_symbol(static_cast<int>(node.constant)), domain, sort())(of);
+    return context().function(context().int_symbol(static_cast<int>(node.constant)), domain,
+                              sort())(of);
   }
   if (node.op == Op::apply) return Translation::built(node, of);
   z3::expr_vector numbers(context());
@@ -60,7 +62,8 @@ z3::expr ReferenceTranslation::built(const Node& node, const z3::expr_vector& of
 void ReferenceTranslation::add_range(const z3::expr& e, const Node& node, z3::solver& solver) {
   const Sort& of = node.sort;
   // Z3 would calculate with such a bound, which is slow, and no proof needs it.
-  if (!of.is_reference && of.range.low == 0 && of.range.high > UINT32_MAX) return solver.add(e >= 0);
+  if (!of.is_reference && of.range.low == 0 && of.range.high > UINT32_MAX)
+    return solver.add(e >= 0);
   if (!of.is_reference) return Translation::add_range(e, node, solver);
   if (node.op == Op::object) solver.add(as_number(e) == numeral(node.constant));
   if (of.range.low >= 0) solver.add(!is_allocated(e));

@@ -56,8 +56,7 @@ void Translation::add_facts(std::vector<Term> waiting, z3::solver& solver) {
       if (known != settled.end() && !known->second) continue;
       waiting.push_back(fact.formula);
       const z3::expr formula = translated(fact.formula);
-      solver.add(known != settled.end() ? formula
-                                         : z3::implies(translated(fact.guess), formula));
+      solver.add(known != settled.end() ? formula : z3::implies(translated(fact.guess), formula));
     }
   }
 }
@@ -70,10 +69,13 @@ void Translation::add_range(const z3::expr& e, const Node& node, z3::solver& sol
   if (sort.is_nonzero && sort.range.low <= 0) solver.add(e != 0);
 }
 
-z3::expr Translation::fresh_literal() { return context().bool_const(fmt::format("c{}", ++literals_).c_str()); }
+z3::expr Translation::fresh_literal() {
+  return context().bool_const(fmt::format("c{}", ++literals_).c_str());
+}
 z3::expr Translation::numeral(Wide n) {
   if (const auto small = static_cast<std::int64_t>(n); small == n) return context().int_val(small);
-  return context().int_val(fmt::format("{}", n).c_str()); }
+  return context().int_val(fmt::format("{}", n).c_str());
+}
 
 z3::expr Translation::translated(Term root) {
   for (std::vector<Term> waiting{root}; !waiting.empty();) {

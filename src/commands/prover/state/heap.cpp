@@ -57,8 +57,11 @@ Heap::Changes Heap::changes(ColumnId column, const Logs& before, const Logs& now
     if (const auto* join = std::get_if<Join>(&change.what)) {
       most = std::max(most, self(join->other));
     } else if (const auto* w = std::get_if<Write>(&change.what)) {
-      const auto is_same = [&](const Cell& c) { return c.object == w->object && c.index == w->index; };
-      if (std::ranges::none_of(all.cells, is_same)) all.cells.push_back({column, w->object, w->index});
+      const auto is_same = [&](const Cell& c) {
+        return c.object == w->object && c.index == w->index;
+      };
+      if (std::ranges::none_of(all.cells, is_same))
+        all.cells.push_back({column, w->object, w->index});
       all.values.push_back(w->value);
       ++most;
     } else {
@@ -80,8 +83,7 @@ void Heap::join(Logs& logs, Term condition, const Logs& other) {
 void Heap::forget(Logs& logs, ColumnId column, std::vector<Region> regions, Time loop,
                   Term is_inside) {
   const Column& of = (*this)[column];
-  const Symbol now =
-      t_.declare(of.is_reference ? any_reference(loop) : of.sort, loop);
+  const Symbol now = t_.declare(of.is_reference ? any_reference(loop) : of.sort, loop);
   append(logs, column, Forgotten{std::move(regions), loop, is_inside, now});
 }
 

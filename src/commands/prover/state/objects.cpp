@@ -3,8 +3,8 @@
 
 #include <algorithm>
 #include <iterator>
-#include <utility>
 #include <span>
+#include <utility>
 
 #include <heapsum/syntax/children.hpp>
 
@@ -29,9 +29,12 @@ std::vector<syntax::Type> statics_of_input(const syntax::Program& program) {
   std::vector<syntax::Type> all;
   for (const syntax::Field& f : program[*program.statics].fields) all.push_back(f.type.resolved);
   const auto* steps = std::get_if<syntax::Begin>(&program[program[program.entry].body].node);
-  for (const syntax::ExprId step : steps != nullptr ? std::span(steps->body) : std::span<const syntax::ExprId>()) {
+  for (const syntax::ExprId step :
+       steps != nullptr ? std::span(steps->body) : std::span<const syntax::ExprId>()) {
     const auto* write = std::get_if<syntax::WriteField>(&program[step].node);
-    if (write == nullptr || !write->of_class || !syntax::children(program[write->value].node).empty()) break;
+    if (write == nullptr || !write->of_class ||
+        !syntax::children(program[write->value].node).empty())
+      break;
     all[write->slot.index()] = {};
   }
   return all;
@@ -39,7 +42,8 @@ std::vector<syntax::Type> statics_of_input(const syntax::Program& program) {
 
 /// Returns the classes of the objects that some reference of the input may be the first to have.
 std::set<ClassId> classes_of_input(const syntax::Program& program,
-                                   const std::vector<syntax::Type>& statics, const std::set<ClassId>& not_covariant = {}) {
+                                   const std::vector<syntax::Type>& statics,
+                                   const std::set<ClassId>& not_covariant = {}) {
   std::vector<ClassId> waiting;
   std::set<ClassId> types, all;
   const auto add = [&](syntax::Type type) {

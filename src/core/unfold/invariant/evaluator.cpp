@@ -760,8 +760,7 @@ class Evaluator {
   Expr marked(const syntax::WriteField& e) {
     const Expr v = value(e.value);
     const std::vector<syntax::Parameter>& parameters = program_[*method_].parameters;
-    if (e.object.index() == 0 || e.object.index() > parameters.size())
-      refuse_write(e);
+    if (e.object.index() == 0 || e.object.index() > parameters.size()) refuse_write(e);
     const Field& f = logic_.field(parameters[e.object.index() - 1].type.resolved.of, e.slot);
     if (!f.is_ghost) refuse_write(e);
     if (!is_dead()) marks_.write(f, *state_.locals[e.object.index()], v);

@@ -100,13 +100,15 @@ CheckerCandidates candidates_for(const Project& project, const std::string& name
   CheckerCandidates all;
   for (const std::string& other : project.all_classes())
     if (const classfile::ClassFile* c = own_class(project, other);
-        c != nullptr && (project.is_single() || project.source_of(other) == project.source_of(name)))
+        c != nullptr &&
+        (project.is_single() || project.source_of(other) == project.source_of(name)))
       all.append_range(candidates_in(project, *c));
   return all;
 }
 
 Checkers chosen_checker(const std::string& file, CheckerCandidates all) {
-  const bool is_annotated = std::ranges::contains(all, CheckerSign::annotation, &CheckerCandidate::sign);
+  const bool is_annotated =
+      std::ranges::contains(all, CheckerSign::annotation, &CheckerCandidate::sign);
   std::erase_if(all, [&](const CheckerCandidate& one) {
     return is_annotated ? one.sign != CheckerSign::annotation : !has_sign(one);
   });
@@ -165,7 +167,8 @@ Checkers javalite_checker(Wanted wanted, const std::string& of_class) {
   const std::string& own = of_class.empty() ? program[program.entry_owner].name : of_class;
   CheckerCandidates all, of_own;
   for (const syntax::Method& m : program.methods)
-    if (m.kind == syntax::Method::Kind::instance && m.parameters.empty() && m.result.name == "bool") {
+    if (m.kind == syntax::Method::Kind::instance && m.parameters.empty() &&
+        m.result.name == "bool") {
       const auto* constant = std::get_if<syntax::Boolean>(&program[m.body].node);
       all.push_back({fmt::format("{}.{}", program[m.owner].name, m.name),
                      callers::checker_sign(m.name), true, constant == nullptr || !constant->value});

@@ -47,7 +47,7 @@ struct CheckedMethod {
   bool is_paused = false;                       // for a turn of merging
   bool is_out_of_work = false;                  // it was the limit on work
   bool needs_code = false;                      // a path ended at a method that is not lowered yet
-  bool lacks_valid_input = false;  // no path has shown one
+  bool lacks_valid_input = false;               // no path has shown one
   Work work = 0;                                // of its explorations
   std::optional<BeyondBounds> shown{};          // by induction; none: it was not tried
   std::set<Site> overflows{};                   // of the stack, which may be full at any call

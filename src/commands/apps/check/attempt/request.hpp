@@ -49,7 +49,7 @@ struct Beyond {
   bool takes_turns = false;                    // its limit on paths is a pause for merging
   bool excuses_by_label = false;               // so each chain of calls to a failure needs its own
   bool assumes_separation = false;             // as in Settings
-  bool has_valid_input = false;  // one is known, although the search may not find it
+  bool has_valid_input = false;                // one is known, although the search may not find it
   bool is_first = false;                       // of the attempts within the given bounds
 };
 

@@ -60,7 +60,7 @@ void leave_time_for_induction(const syntax::Program& program, explore::Budget& b
 BeyondBounds beyond_bounds(const task::Task& task, InductionWish wish, Effort effort) {
   const syntax::Program& program = task.program();
   prover::Rules rules{wish.rounds, static_cast<bool>(java_of(task.target)),
-                            task.target.contracts.primitives};
+                      task.target.contracts.primitives};
   const ProofWork work = work_of_induction(task, effort);
   prover::Proof proof{.why_not = ""};
   if (wish.keeps_by_effects) {

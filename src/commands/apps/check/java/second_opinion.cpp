@@ -51,7 +51,8 @@ class Opinion {
       const java::Scenario scenario = task::scenario_of(*places_.java(), sample);
       const jvm::Ending end = java_.machine->run(scenario, names_, kForSample, java_.patience);
       if (end.kind != End::returned && end.kind != End::threw && end.kind != End::impossible) break;
-      if (end.kind != End::threw || !jvm::is_own_ending(end) || !is_valid_on_jvm(scenario)) continue;
+      if (end.kind != End::threw || !jvm::is_own_ending(end) || !is_valid_on_jvm(scenario))
+        continue;
       if (sample.outcome && is_error(sample.outcome->kind)) {
         if (auto d = of_both(sample, reporter)) return d;
       } else if (is_defect(sample, end)) {

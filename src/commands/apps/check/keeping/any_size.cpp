@@ -27,15 +27,16 @@ ProofWork work_of_positions(const task::Task& task) {
   constexpr std::uint64_t kSteps = 6'000'000, kSolverWork = 40'000'000, kTimesWork = 8;
   prover::Limits limits{kSteps, kSolverWork, task.settings.budget.until(task.deadline)};
   limits.budget.account = nullptr;
-  return {limits, task.settings.budget.max_work.transform([&](Work most) {
-            return std::min(most, kSolverWork) * kTimesWork;
-          })};
+  return {limits, task.settings.budget.max_work.transform(
+                      [&](Work most) { return std::min(most, kSolverWork) * kTimesWork; })};
 }
 
 prover::SizeTask size_task(const task::Task& of, const syntax::Roles& roles,
                            const report::FrontEnd& source) {
   const syntax::Program& program = of.program();
-  prover::SizeTask task{.program = program, .roles = roles, .has_lawful_elements = task::shown_options(of).has_lawful_elements};
+  prover::SizeTask task{.program = program,
+                        .roles = roles,
+                        .has_lawful_elements = task::shown_options(of).has_lawful_elements};
   task.name_of_variable = [&](const std::string& name) {
     return program.temporaries.contains(name) ? "" : source.variable_name(name);
   };
@@ -68,8 +69,9 @@ std::string sentence_about(const OpenOfSize& open, const programs::Target& targe
     case unsupported: return fmt::format("there is no rule for {}{}", open.text, place);
     case failure: return fmt::format("{}{} is not ruled out", open.text, place);
     case test_of_invariant:
-      return is_users ? fmt::format("the test {}{} may reject the result", at.readable_text(), place)
-                      : "the invariant may reject the result";
+      return is_users
+                 ? fmt::format("the test {}{} may reject the result", at.readable_text(), place)
+                 : "the invariant may reject the result";
     case limit: break;
   }
   return open.text;
@@ -105,11 +107,13 @@ void prove_by_positions(const task::Task& task, const unfold::TreeTask& known, K
   const prover::SizeProof proof = prover::prove_by_positions(subject, work.limits());
   std::set<report::TrustedFact> trusted;
   if (proof.needs_bound)
-    trusted.insert({"bounded-sizes", fmt::format("no list or array ever holds more than 2^{} elements",
-                                                 prover::kBitsOfElements)});
+    trusted.insert(
+        {"bounded-sizes", fmt::format("no list or array ever holds more than 2^{} elements",
+                                      prover::kBitsOfElements)});
   // A recursion that is no loop is the matter of the proof on trees, and so is the reason.
   if (into.any_size && proof.open && proof.open->what == OpenOfSize::What::unsupported) return;
-  verdict::Proved& evidence = into.any_size.emplace(verdict::Proved::By::any_size, bool(proof.open));
+  verdict::Proved& evidence =
+      into.any_size.emplace(verdict::Proved::By::any_size, bool(proof.open));
   if (!proof.open) {
     evidence.open = refusals_of(known);
     evidence.induction = induction_of(proof, task.target, *source);
@@ -117,12 +121,15 @@ void prove_by_positions(const task::Task& task, const unfold::TreeTask& known, K
     into.by_size.owned_parameters = proof.owned_parameters;
     return;
   }
-  const ProofLimit limit = work.reached_by({.why_not = proof.open->text, .exhausted = proof.exhausted});
-  evidence.induction.why_not_any_size = proof.open->what == OpenOfSize::What::limit && limit != ProofLimit::none
-                                            ? sentence_of(limit)
-                                            : sentence_about(*proof.open, task.target, *source);
+  const ProofLimit limit =
+      work.reached_by({.why_not = proof.open->text, .exhausted = proof.exhausted});
+  evidence.induction.why_not_any_size =
+      proof.open->what == OpenOfSize::What::limit && limit != ProofLimit::none
+          ? sentence_of(limit)
+          : sentence_about(*proof.open, task.target, *source);
   if (proof.keeps_invariants && kept == KeptBy::proof && (trusted.empty() || java_of(task.target)))
-    into.by_size.of_invariants.emplace(proof_by_effects(task.program())).induction.trusted = trusted;
+    into.by_size.of_invariants.emplace(proof_by_effects(task.program())).induction.trusted =
+        trusted;
 }
 
 }  // namespace
@@ -132,7 +139,8 @@ void prove_for_every_size(const task::Task& task, const verdict::Table& searched
   const syntax::Program& program = task.program();
   const bool is_recursive = has_written_recursion(program);
   const auto try_trees = [&] {
-    std::optional<verdict::Proved> proof = pass::kTrees.runs() ? proof_on_trees(task, searched) : std::nullopt;
+    std::optional<verdict::Proved> proof =
+        pass::kTrees.runs() ? proof_on_trees(task, searched) : std::nullopt;
     if (proof && (!into.any_size || !proof->has_given_up)) into.any_size = std::move(proof);
     into.by_size.writes_only_tree = into.is_of_any_size();
   };
@@ -150,7 +158,8 @@ bool is_never_reached(const task::Task& task, const syntax::Roles& roles, syntax
   prover::SizeTask subject = size_task(task, roles, *source);
   subject.invariants = prover::Rules::Invariants::only_assumed;
   subject.only_at = at;
-  const prover::SizeProof proof = prover::prove_by_positions(subject, work_of_positions(task).limits());
+  const prover::SizeProof proof =
+      prover::prove_by_positions(subject, work_of_positions(task).limits());
   return !proof.open && !proof.needs_bound;
 }
 

@@ -21,7 +21,8 @@ using syntax::ExprId;
 BreakageWatch::Roots BreakageWatch::operands_in(const Config& c, syntax::MethodId method) const {
   const syntax::Method& m = program_[method];
   Roots all;
-  if (m.kind != syntax::Method::Kind::of_class) all.emplace_back("this", c.env[syntax::LocalSlot(0U)]);
+  if (m.kind != syntax::Method::Kind::of_class)
+    all.emplace_back("this", c.env[syntax::LocalSlot(0U)]);
   for (std::size_t i = 0; i < m.parameters.size(); ++i)
     all.emplace_back(places_.source().variable_name(m.parameters[i].name),
                      c.env[syntax::LocalSlot(i + 1)]);
@@ -95,8 +96,7 @@ void BreakageWatch::note_write(const Config& c) {
   std::optional<Write> write;
   if (const auto* k = std::get_if<semantics::WriteOf>(&c.kont.top())) {
     const auto& e = std::get<syntax::WriteField>(program_[k->at].node);
-    write = {k->at, e.of_class ? Location() : object_in(c.env[e.object]),
-             object_in(given->value)};
+    write = {k->at, e.of_class ? Location() : object_in(c.env[e.object]), object_in(given->value)};
   } else if (const auto* index = std::get_if<semantics::RightOf>(&c.kont.top())) {
     if (const auto* e = std::get_if<syntax::WriteElement>(&program_[index->at].node))
       write = {index->at, object_in(c.env[e->array]), object_in(given->value)};

@@ -15,9 +15,9 @@
 #include <heapsum/unfold/any_size.hpp>
 
 #include "bounds/proof_work.hpp"
+#include "method.hpp"
 #include "obligations.hpp"
 #include "refusals.hpp"
-#include "method.hpp"
 
 namespace heapsum::check {
 namespace {
@@ -126,9 +126,10 @@ std::set<verdict::Obligation> refusals_of(const unfold::TreeTask& task) {
   using enum semantics::OutcomeKind;
   std::set<verdict::Obligation> all;
   for (const syntax::ExprId at : task.refusals | std::views::keys)
-    all.insert(obligation_at(
-        {std::holds_alternative<syntax::Throw>(task.program[at].node) ? exception : null_dereference,
-         at}));
+    all.insert(obligation_at({std::holds_alternative<syntax::Throw>(task.program[at].node)
+                                  ? exception
+                                  : null_dereference,
+                              at}));
   return all;
 }
 
@@ -155,9 +156,9 @@ void add_first_refusals(const task::Task& task, const Java& java, Beyond beyond,
 
 verdict::Premise premise_of_depth(const task::BoundKinds& accepted) {
   const std::string why = "its recursion may grow with each node, and overflow the stack";
-  verdict::Premise premise = accepted.rounds
-                                 ? verdict::Premise::within_bounds(why)
-                                 : verdict::Premise{.sentence = why + "; --accept unwind accepts that"};
+  verdict::Premise premise =
+      accepted.rounds ? verdict::Premise::within_bounds(why)
+                      : verdict::Premise{.sentence = why + "; --accept unwind accepts that"};
   premise.is_of_depth = true;
   return premise;
 }
@@ -187,7 +188,8 @@ std::optional<verdict::Proved> proof_on_trees(const task::Task& task,
   subject->names = names_as_written(task.target, *source);
   const auto proof = attempted(task, *subject);
   verdict::Proved evidence{.by = verdict::Proved::By::any_size, .has_given_up = !proof};
-  if (const Budget budget = task.settings.budget.until(task.deadline); !proof && budget.is_expired()) {
+  if (const Budget budget = task.settings.budget.until(task.deadline);
+      !proof && budget.is_expired()) {
     evidence.induction.why_not_any_size =
         sentence_of(budget.is_cancelled() ? ProofLimit::interrupt : ProofLimit::timeout);
     return evidence;

@@ -35,10 +35,10 @@ bool makes_checked_object(const syntax::Program& program, const std::vector<synt
     const auto* made = std::get_if<syntax::New>(&program[e].node);
     return made != nullptr && std::ranges::any_of(invariants, [&](syntax::MethodId id) {
              const syntax::Method& m = program[id];
-             return m.parameters.empty() ? is_subclass(program, made->of, m.owner)
-                                         : !m.parameters[0].type.resolved.is_reference() ||
-                                               is_subclass(program, made->of,
-                                                           m.parameters[0].type.resolved.of);
+             return m.parameters.empty()
+                        ? is_subclass(program, made->of, m.owner)
+                        : !m.parameters[0].type.resolved.is_reference() ||
+                              is_subclass(program, made->of, m.parameters[0].type.resolved.of);
            });
   });
 }
@@ -64,12 +64,12 @@ bool leaves_invariants_alone(const programs::Target& target) {
     return f != syntax::kElements && program[f.first].is_stream;
   };
   // A checker must give the same answer twice. A pure one writes only objects of its own.
-  const bool is_pure = std::ranges::all_of(syntax::invariant_methods(program), [&](auto m) {
-    return program[m].contract.pure;
-  });
+  const bool is_pure = std::ranges::all_of(syntax::invariant_methods(program),
+                                           [&](auto m) { return program[m].contract.pure; });
   const bool has_unread_code = has_node<syntax::Unsupported>(program, checkers);
   if (std::ranges::any_of(reads, is_drawn) ||
-      (!is_pure && (has_unread_code || std::ranges::any_of(real_writes(program, checkers), is_read))))
+      (!is_pure &&
+       (has_unread_code || std::ranges::any_of(real_writes(program, checkers), is_read))))
     return false;
   const std::set writes = real_writes(program, method);
   return has_unread_code ? writes.empty() : std::ranges::none_of(writes, is_read);

@@ -161,8 +161,7 @@ void Analyses::add_proof(std::size_t at, const Proofs::Found& proof, CheckedMeth
 /// through other calls, and that is a new defect or gives a new label. The proof on trees also shows the cause of each refusal.
 bool Analyses::is_done(const CheckedMethod& searched) const {
   const verdict::Table& table = searched.table;
-  const bool knows_refusals =
-      searched.shown && searched.shown->is_of_any_size();
+  const bool knows_refusals = searched.shown && searched.shown->is_of_any_size();
   const verdict::Open open = table.open();
   const auto is_final = [&](const verdict::Confirmed& failure) {
     const report::Defect& d = failure.defect;

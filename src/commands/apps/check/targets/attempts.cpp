@@ -137,8 +137,8 @@ CheckedMethod Attempts::adapted(std::size_t at, const programs::Target& target, 
       beyond.shown = m.shown;
     } else if (m.lacks_valid_input && !needs.has_built_input && targets_.list().project) {
       const std::lock_guard one_api(mutex_);
-      needs.has_built_input = builds_valid_input(*targets_.list().project, target,
-                                                 settings_.how.budget, end_);
+      needs.has_built_input =
+          builds_valid_input(*targets_.list().project, target, settings_.how.budget, end_);
       if (!*needs.has_built_input) return m;
     } else {
       return m;
@@ -205,7 +205,8 @@ void Attempts::add_ownership(std::size_t at, const task::Task& task, CheckedMeth
   if (task.program().keeping.invariants.empty() || checked.is_replaced() || !checked.table.search())
     return;
   const Ownership ownership(task, settings_.is_selection);
-  const auto doubt = ownership.doubt(checked.table.open().is_proved && checked.shown ? checked.shown->by_size : SizeFacts{});
+  const auto doubt = ownership.doubt(
+      checked.table.open().is_proved && checked.shown ? checked.shown->by_size : SizeFacts{});
   if (!doubt) return;
   std::unique_lock lock(mutex_);
   std::optional<OwnershipVerdict>& known = ownership_[at];

@@ -66,7 +66,8 @@ std::optional<std::size_t> Culprits::index_of(const callers::Call& call) const {
 /// The last call has one object of the program, and that is the broken one, or was returned by it. Or the call has made it.
 bool Culprits::is_plain(const BreakingCalls& found) const {
   const callers::Call& last = found.last();
-  if (std::ranges::count(last.operands, OperandKind::result, &callers::Operand::kind) > 1) return false;
+  if (std::ranges::count(last.operands, OperandKind::result, &callers::Operand::kind) > 1)
+    return false;
   if (found.crash) return true;
   const std::size_t holder = found.calls.back().operands.at(0).call;
   return holder == found.last_of_class() ||
@@ -102,7 +103,8 @@ report::Defect Culprits::defect_of(const BreakingCalls& found, std::size_t culpr
   const auto& [owner, method] = entries_.at(culprit);
   report::Defect d = found.crash.value_or(report::Defect{});
   d.entry = fmt::format("{}.{}", drivers::short_name(owner), method.substr(0, method.find('(')));
-  const classfile::ClassFile* in = api_.find(found.crash ? verdict::failing_class(*d.cause) : owner);
+  const classfile::ClassFile* in =
+      api_.find(found.crash ? verdict::failing_class(*d.cause) : owner);
   if (!found.crash) {
     const auto& code = methods_.at(culprit)->code;
     d.kind = report::OutcomeKind::invariant;

@@ -71,7 +71,8 @@ class WalkWatch {
     const auto* eval = std::get_if<semantics::Eval>(&c.control);
     const auto* call = c.kont.empty() ? nullptr : std::get_if<semantics::PopTo>(&c.kont.top());
     while (!depths_.empty() && depths_.back() > c.kont.depth()) depths_.pop_back();
-    if (eval != nullptr && call != nullptr && program_[call->callee].body == eval->expr && !checker_)
+    if (eval != nullptr && call != nullptr && program_[call->callee].body == eval->expr &&
+        !checker_)
       enters(terms, c, call->callee);
     if (!is_over_) watch_.see(c);
     if (checker_ && c.kont.depth() < depth_of_checker_) is_over_ = true;
@@ -92,7 +93,8 @@ class WalkWatch {
                    lower::may_be_lowered_as("test", name);
     if (is_in_test_ && lower::may_be_lowered_as(walk_.calls.back().name, name))
       return begin_checker(terms, c, callee);
-    if (is_in_test_ || !depths_.empty() || !lower::may_be_lowered_as(walk_.last().name, name)) return;
+    if (is_in_test_ || !depths_.empty() || !lower::may_be_lowered_as(walk_.last().name, name))
+      return;
     depths_.push_back(c.kont.depth());
     operands_ = watch_.operands_in(c, callee);
     watch_.begin_method(c, operands_);

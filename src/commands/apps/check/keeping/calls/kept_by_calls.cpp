@@ -73,7 +73,8 @@ std::set<std::size_t> KeptByCalls::walk_first() {
   found_ = walk_with_checkers(list_, settings_, *searcher_.operator->(), WalkEffort::brief);
   explain(found_, *list_.project, searcher_->api(), budget());
   for (const BreakingCalls& calls : found_)
-    if (const auto culprit = culprits_.plain_culprit(calls); culprit && broken.insert(*culprit).second)
+    if (const auto culprit = culprits_.plain_culprit(calls);
+        culprit && broken.insert(*culprit).second)
       announce(culprits_.defect_of(calls, *culprit));
   return broken;
 }
@@ -85,7 +86,8 @@ void KeptByCalls::add_walks(std::span<CheckedMethod> checked) {
       return failure.defect.kept.refusal.empty() && !failure.defect.made_by.empty();
     });
   };
-  if (std::ranges::any_of(checked, is_explained) || !has_walks() || !pass::kLastWalks.runs()) return;
+  if (std::ranges::any_of(checked, is_explained) || !has_walks() || !pass::kLastWalks.runs())
+    return;
   found_ = walk_with_checkers(list_, settings_, *searcher_.operator->(), WalkEffort::thorough);
   explain(found_, *list_.project, searcher_->api(), budget());
   for (const BreakingCalls& calls : found_) culprits_.add(calls, checked);
@@ -113,10 +115,12 @@ std::vector<std::string> KeptByCalls::add_states(std::span<CheckedMethod> checke
                           end_);
     left -= std::min(left, found.work);
     for (const closure::Reached& failure : found.failures)
-      if (failure.confirmed && !failure.is_odd && failure.site.thrown == closure::kBrokenInvariant &&
+      if (failure.confirmed && !failure.is_odd &&
+          failure.site.thrown == closure::kBrokenInvariant &&
           failure.confirmed->scenario.calls.size() > 1)
         culprits_.add(calls_of_states(failure), checked);
-    if (is_open && found.failures.empty() && found.obstacles.empty() && found.doubts(nullptr).empty())
+    if (is_open && found.failures.empty() && found.obstacles.empty() &&
+        found.doubts(nullptr).empty())
       claims.push_back(found.claim({}));
   }
   return claims;

@@ -208,7 +208,8 @@ std::optional<Ownership::Doubt> Ownership::doubt(const SizeFacts& proved) const 
   for (const Footprint& footprint : footprints_) {
     if (footprint.unread) return Doubt{*footprint.unread};
     if (lets_callers_write(footprint)) return Doubt{task_.program()[task_.program().entry].body};
-    const OwnershipDoubts found = doubts_of_ownership(task_.target, footprint, proved.owned_parameters);
+    const OwnershipDoubts found =
+        doubts_of_ownership(task_.target, footprint, proved.owned_parameters);
     if (found.of_rule) return Doubt{*found.of_rule};
     if (proved.writes_only_tree) continue;
     if (found.of_sentinel) return Doubt{*found.of_sentinel};

@@ -52,7 +52,8 @@ class OwnershipProof final : ValueFlow {
 
   /// An owned node is as deep as those that its link leads to.
   [[nodiscard]] AbstractObject unasserted(std::size_t slot, syntax::Type type) const {
-    if (!owned_parameters_.contains(slot) || footprint_.operands.size() != 1) return {Kind::foreign};
+    if (!owned_parameters_.contains(slot) || footprint_.operands.size() != 1)
+      return {Kind::foreign};
     for (std::size_t n = 0; syntax::has_slot(program_, type.of, syntax::FieldSlot(n)); ++n) {
       const syntax::FieldOf f = syntax::field_of(program_, type.of, syntax::FieldSlot(n));
       if (const Depths depths = footprint_.behind({}, f);
@@ -203,7 +204,7 @@ class OwnershipProof final : ValueFlow {
 }  // namespace
 
 OwnershipDoubts doubts_of_ownership(const programs::Target& target, const Footprint& footprint,
-    const std::set<std::size_t>& owned) {
+                                    const std::set<std::size_t>& owned) {
   return OwnershipProof(target, footprint, owned).doubts();
 }
 
