@@ -289,7 +289,7 @@ struct Step {
   }
 };
 
-constexpr auto kSteps = std::to_array<Step>({
+constexpr auto kRunSteps = std::to_array<Step>({
     {&Run::walk_first, Step::For::java_with_keeps},
     {&Run::search, Step::For::all},
     {&Run::find_idle_loops, Step::For::java},
@@ -310,7 +310,7 @@ Result<report::CheckFindings, std::string> judged(const programs::TargetList& ta
                                                   const std::vector<Again>& assuming,
                                                   cluster::Job* job, programs::Targets* for_page) {
   Run run{targets, settings, assuming, job, for_page};
-  for (const Step& step : kSteps) {
+  for (const Step& step : kRunSteps) {
     if (step.applies_to(run)) (run.*step.take)();
     if (step.take == &Run::search && run.supply.has_failed()) return Failure{run.supply.error()};
   }

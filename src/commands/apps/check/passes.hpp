@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The passes of `check` that a developer can leave out, in the order of a run. CONTRIBUTING.md has all passes, with their worth.
 //
-// `kSteps` (check.cpp) orders those of the whole run. Its step `search` has those of `Checker::all` (schedule.cpp) for the attempts
-// of all methods, and of `Analyses::first_attempt` (targets/analyses.cpp) within one attempt. The searches, the labels, the check of
-// wrapped lambdas and the audit cannot be left out.
+// `kRunSteps` (check.cpp) orders those of the whole run. Its step `search` has those of `Checker::all` (schedule.cpp)
+// for the attempts of all methods, and of `Analyses::first_attempt` (targets/analyses.cpp) within one attempt. The searches, the labels,
+// the check of wrapped lambdas and the audit cannot be left out.
 #pragma once
 
 #include <heapsum/attempts/pass.hpp>

@@ -45,7 +45,8 @@ class LoopProver::Attempt {
       p_.solver.add(std::move(one.rule));
     }
     invariants_.clear();
-    if (task_.role != LoopToProve::Role::of_assumed_invariant || went_on_ == kNoTerm) return sentences;
+    if (task_.role != LoopToProve::Role::of_assumed_invariant || went_on_ == kNoTerm)
+      return sentences;
     prover_.clauses_.append_range(clauses_in(went_on_, j_, p_));
     for (const ClosedForm::Part& part : form_.parts())
       if (part.form == ClosedForm::Part::Form::cursor)
@@ -126,8 +127,9 @@ class LoopProver::Attempt {
       if (part.form != ClosedForm::Part::Form::free || back.is_dead) continue;
       step = t_.both(step, t_.equal(form_.value_at(part, t_.sum(j_, t_.number(1))),
                                     part.place.in(back, m_).term));
-      t_.add_fact(n_, {t_.implies(reached_, t_.equal(t_.apply(part.symbol, {kZero}),
-                                                     part.place.first.term))});
+      t_.add_fact(
+          n_,
+          {t_.implies(reached_, t_.equal(t_.apply(part.symbol, {kZero}), part.place.first.term))});
     }
     Rule rule = p_.rule_of(j_, step, [&t = t_, reached = reached_, n = n_](Term j) {
       return t.both(reached, t.less(j, n));
@@ -154,8 +156,11 @@ class LoopProver::Attempt {
       auto [moving, fixed, unused] = test.operands;
       if (occurs_in(t_, j_, fixed)) std::swap(moving, fixed);
       // A number reaches the end of its type only if no other test has ended the loop.
-      const bool is_end_of_type = t_.is_constant(fixed) && (t_[fixed].constant >= INT32_MAX || t_[fixed].constant <= INT32_MIN);
-      if (occurs_in(t_, j_, fixed) || t_[moving].op == Op::apply || t_[moving].sort.is_reference || is_end_of_type) continue;
+      const bool is_end_of_type = t_.is_constant(fixed) && (t_[fixed].constant >= INT32_MAX ||
+                                                            t_[fixed].constant <= INT32_MIN);
+      if (occurs_in(t_, j_, fixed) || t_[moving].op == Op::apply || t_[moving].sort.is_reference ||
+          is_end_of_type)
+        continue;
       for (const Term point : p_.solutions(moving, j_, fixed))
         for (const Term near : {point, t_.sum(point, t_.number(1))})
           if (!std::ranges::contains(all, near)) all.push_back(near);
@@ -192,7 +197,8 @@ class LoopProver::Attempt {
     while (!claims.empty()) {
       const Term all = std::ranges::fold_left(claims, kTrue, std::bind_front(&Terms::both, &t_));
       const auto model = p_.solver.model_of(t_.both(m_.paths.reached(s), t_.no(all)),
-                                            assumes_them ? premises() : std::vector<const Rule*>{}, Instances::Depth::shallow);
+                                            assumes_them ? premises() : std::vector<const Rule*>{},
+                                            Instances::Depth::shallow);
       if (!model) return;
       const std::size_t before = claims.size();
       for (auto n = std::ssize(claims); n-- > 0;)
@@ -223,12 +229,12 @@ ProvedLoop LoopProver::prove(const LoopToProve& task) {
   ClosedForm form(task.loop, p_);
   for (int n = 0; n < kMostAttempts; ++n) {
     Attempt attempt(*this, task, form);
-    if (getenv("TRACE")) { fmt::print(stderr, "loop attempt {} free columns {}:", n, form.free_columns().size()); for (auto& part : form.parts()) fmt::print(stderr, " {}={}/{}", part.place.slot ? task.names[*part.place.slot] : task.name_of_field(part.place.cell.column), int(part.form), part.untried.size()); fmt::print(stderr, "\n"); }  // TRACE
     const Attempt::End end = attempt.run();
     if (end == Attempt::End::proved) {
       ProvedLoop proved{.sentences = attempt.conclude()};
       // An assumed invariant that does not end admits no input.
-      if (!task.may_be_endless && task.role != LoopToProve::Role::of_assumed_invariant && !attempt.ends())
+      if (!task.may_be_endless && task.role != LoopToProve::Role::of_assumed_invariant &&
+          !attempt.ends())
         proved.obstacle = "may not end";
       if (task.may_be_endless) proved.endless = attempt.endless();
       return proved;
@@ -247,7 +253,8 @@ Term LoopProver::was_checked(Term node) {
     for (const Term iteration : p_.solutions(cursor.node, cursor.variable, node)) {
       Substitution at(t, {{cursor.variable, iteration}});
       const Term went_on = t.both(at.fits(), t.less(iteration, cursor.iterations));
-      some = t.either(some, t.both(t.both(cursor.reached, went_on), t.equal(at(cursor.node), node)));
+      some =
+          t.either(some, t.both(t.both(cursor.reached, went_on), t.equal(at(cursor.node), node)));
     }
   return some;
 }

@@ -19,9 +19,9 @@ namespace heapsum::prover {
 //   also   the terms of an instance trigger the next generation, whether or not it was added
 class Instances::Query {
  public:
-  Query(Instances& owner, std::span<const Rule* const> premises, Depth depth) : o_(owner), z3_(*owner.z3_), candidates_(std::to_underlying(depth)) {
+  Query(Instances& owner, std::span<const Rule* const> premises, Depth depth)
+      : o_(owner), z3_(*owner.z3_), candidates_(std::to_underlying(depth)) {
     solver_.set("smt.relevancy", 0U);
-    if (const char* e = getenv("ZP")) { std::istringstream in(e); for (std::string k, v; in >> k >> v;) { if (v == "true" || v == "false") solver_.set(k.c_str(), v == "true"); else solver_.set(k.c_str(), unsigned(std::stoul(v))); } }  // TRACE
     for (const Rule& rule : o_.rules_) offer(rule);
     for (const Rule* rule : premises) offer(*rule);
   }
@@ -32,13 +32,10 @@ class Instances::Query {
     z3::expr_vector with_bound(z3_.context());
     with_bound.push_back(z3_.translated(o_.bound_));
     if (auto model = refined(with_bound)) return model;
-    if (const char* e = getenv("DUMP")) { std::ofstream(e) << solver_.to_smt2(); std::cerr << solver_.statistics() << "\n"; }  // TRACE
     if (!o_.needs_bound_ && !solver_.unsat_core().empty())
       o_.needs_bound_ = z3_.has_model(solver_, z3::expr_vector(z3_.context()));
     return {};
   }
-
-  std::size_t rounds = 0, added_ = 0;
 
  private:
   static constexpr std::size_t kMostInstances = 600, kMostCandidates = 4000;
@@ -99,7 +96,7 @@ class Instances::Query {
   }
 
   std::optional<Model> refined(const z3::expr_vector& assumed) {
-    for (const std::size_t before = added_; z3_.has_model(solver_, assumed); ++rounds) {
+    for (const std::size_t before = added_; z3_.has_model(solver_, assumed);) {
       const auto values = std::make_shared<ModelValues>(o_.t_, z3_, solver_.get_model());
       const bool is_final = added_ - before > kMostInstances || !add_violated(*values);
       o_.meter_.spend_in_solver(values->size());
@@ -121,7 +118,6 @@ class Instances::Query {
       }
       for (const Term instance : violated) assume(instance, generation + 1);
       added_ += violated.size();
-      if (getenv("TRACE") && !violated.empty()) fmt::print(stderr, " g{}:{}@{}k", generation, violated.size(), (40000000 - o_.meter_.solver_work()) / 1000);  // TRACE
       if (!violated.empty()) return true;
       for (const Term instance : satisfied)
         if (suggested_.size() < kMostCandidates) meet(instance, generation + 1);
@@ -138,6 +134,7 @@ class Instances::Query {
   std::unordered_set<Term> met_{kNoTerm};
   std::set<std::pair<const Rule*, Term>> suggested_;
   std::vector<std::vector<Candidate>> candidates_;  // by generation
+  std::size_t added_ = 0;
 };
 
 Instances::Instances(Terms& terms, Meter& meter)
@@ -146,14 +143,11 @@ Instances::Instances(Terms& terms, Meter& meter)
 Instances::~Instances() = default;
 
 std::optional<Instances::Model> Instances::model_of(Term formula,
-                                                    std::span<const Rule* const> premises, Depth depth) {
+                                                    std::span<const Rule* const> premises,
+                                                    Depth depth) {
   if (formula == kFalse) return {};
   try {
-    const auto t0 = std::chrono::steady_clock::now(); const auto w0 = meter_.solver_work();  // TRACE
-    Query query(*this, premises, depth);
-    auto model = query.model_of(formula);
-    if (getenv("TRACE")) fmt::print(stderr, "  query {} rounds {} instances {} work {} ms {} terms {}\n", model ? "SAT" : "unsat", query.rounds, query.added_, w0 - meter_.solver_work(), std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - t0).count(), t_.size());  // TRACE
-    return model;
+    return Query(*this, premises, depth).model_of(formula);
   } catch (const z3::exception& e) {
     throw GiveUp{fmt::format("the solver failed: {}", e.msg())};
   }

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// `check FILE --keeps` without a further option: the checker, the calls that break it, and the table.
+#include <fstream>
+#include <sstream>
+
+#include <heapsum/base/split.hpp>
+
+#include "../ownership/outputs.hpp"
+#include "java/java_tests.hpp"
+
+namespace heapsum::testing::one_command_test {
+namespace {
+
+ToolRun of_file(const std::string& name, const std::string& text, const std::string& options = "") {
+  const InputFolder folder;
+  folder.write(name + ".java", text);
+  return folder.run("unset HEAPSUM_SECOND_OPINION; heapsum check " + name +
+                    ".java --keeps -j 1 --timeout 0 " + options);
+}
+
+ToolRun of_counter(const std::string& members, const std::string& options = "") {
+  return of_file("C", "public final class C { private int n;\n" + members + "\n}\n", options);
+}
+
+constexpr const char* kRaise = "public void raise() { if (n < 9) n++; }";
+
+TEST(OneCommand, TakesTheOneCheckerAndNamesIt) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(gives(of_counter(std::string(kRaise) + "boolean repOK() { return n >= 0; }"), 0,
+                    "The invariant is C.repOK"));
+}
+
+TEST(OneCommand, AVoidCheckerHoldsIfItReturns) {
+  HS_NEEDS_JDK();
+  const std::string checker = "private void checkRep() { assert n <= 9; }";
+  EXPECT_TRUE(gives(of_counter(checker + kRaise), 0, "C.raise safe"));
+  EXPECT_TRUE(gives(of_counter(checker + "public void raise() { n++; }"), 10, "invariant failure"));
+}
+
+TEST(OneCommand, RefusesNoCheckerSeveralAndOneThatCannotFail) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(gives(of_counter("boolean isSane() { return n >= 0; }"), 2, "such as C.isSane"));
+  EXPECT_TRUE(gives(of_counter("boolean repOK() { return n > 0; } boolean valid() { return n < 9; }"),
+                    2, "several methods may be the checker: C.repOK, C.valid"));
+  EXPECT_TRUE(gives(of_counter("void checkRep() {}"), 2, "the checker C.checkRep cannot fail"));
+}
+
+TEST(OneCommand, ShowsABreakAsCalls) {
+  HS_NEEDS_JDK();
+  const ToolRun run =
+      of_counter("boolean repOK() { return n < 2; } public void raise() { if (n >= 0) n++; }");
+  EXPECT_TRUE(gives(run, 10, "raise(); c.raise();"));
+  EXPECT_TRUE(gives(run, 10, "C.raise broken"));
+}
+
+TEST(OneCommand, TellsAWeakCheckerFromABug) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(gives(of_counter("private int step; boolean repOK() { return n >= 0; }"
+                               "public void reset() { n = step; }"),
+                    10, "admits too much"));
+}
+
+TEST(OneCommand, CallsARefusalNoViolation) {
+  HS_NEEDS_JDK();
+  const ToolRun run = of_counter(
+      "boolean repOK() { return n >= 0; }"
+      "public void set(int to) { if (to < 0) throw new IllegalArgumentException(); n = to; }");
+  EXPECT_TRUE(gives(run, 0, "C.set every size every size"));
+  EXPECT_TRUE(gives(run, 0, "refusal"));
+  EXPECT_FALSE(says(run, "violation")) << run.out;
+}
+
+std::string with_line_breaks(const std::string& text) {
+  return std::regex_replace(text, std::regex(R"(\\n)"), "\n");
+}
+
+/// The parameter is a class of `bench/containers`.
+class PlantedInContainer : public ::testing::TestWithParam<std::string> {};
+
+TEST_P(PlantedInContainer, EachFaultIsFound) {
+  HS_NEEDS_JDK();
+  const std::filesystem::path folder = root() / "proofs-tests/bench/containers";
+  std::ifstream faults(folder / "faults.tsv");
+  std::size_t planted = 0;
+  for (std::string line; std::getline(faults, line);) {
+    const std::vector<std::string> row = split_at(line, "\t");
+    if (!row.at(0).ends_with("/" + GetParam())) continue;
+    ++planted;
+    std::ostringstream correct;
+    correct << std::ifstream(folder / (row[0] + ".java")).rdbuf();
+    std::string text = correct.str();
+    const std::string old = with_line_breaks(row.at(1));
+    text.replace(text.find(old), old.size(), row.size() > 2 ? with_line_breaks(row[2]) : "");
+    EXPECT_TRUE(gives(of_file(GetParam(), text), 10, "invariant failure")) << line;
+  }
+  EXPECT_EQ(planted, 3U);
+}
+
+INSTANTIATE_TEST_SUITE_P(Kinds, PlantedInContainer,
+                         ::testing::Values("ChainedMap", "GrowingStack", "RingBuffer", "SizedTree",
+                                           "SortedChain", "TailQueue", "DigitTrie", "MinHeap",
+                                           "RecentCache", "Roster", "SentinelDeque", "SortedSet"),
+                         [](const auto& one) { return one.param; });
+
+}  // namespace
+}  // namespace heapsum::testing::one_command_test
