@@ -12,7 +12,7 @@ Value value_of(const semantics::InputValue& value, classfile::TypeKind kind);
 Heap heap_of(const JavaView& view, const semantics::InputHeap& heap);
 /// Returns the call of the program's entry on the input. The caller fills in the outcome.
 Scenario scenario_of(const JavaView& view, const semantics::InputHeap& input);
-/// Returns a scenario that makes no call, and fails unless the assumed invariants hold of the input.
-Scenario test_of_input(const JavaView& view, Scenario scenario);
+/// Returns the user's invariants that the entry assumes.
+std::vector<KeptInvariant> assumed_invariants(const JavaView& view);
 
 }  // namespace heapsum::java

@@ -65,8 +65,8 @@ struct Scenario {
   std::vector<std::string> statements{};
   Outcome outcome{};
   std::vector<KeptInvariant> kept{};
-  callers::Calls calls{};   // the statements as data
-  bool skips_call = false;  // a replay only tests `kept` on the input
+  callers::Calls calls{};                // the statements as data
+  std::vector<KeptInvariant> assumed{};  // a replay makes no call unless these hold of its input
 };
 
 /// The calls of a generated entry, which take its parameters in turn.

@@ -32,7 +32,7 @@ inline bool passes_but_for_depth(const ToolRun& run) {
 }
 
 inline ::testing::AssertionResult is_proved(const ToolRun& run) {
-  if (run.exit_code == 0 && 
+  if (run.exit_code == 0 &&
       std::regex_search(run.out, std::regex(R"(\+ proved for (trees|lists) of every size)")))
     return ::testing::AssertionSuccess();
   return ::testing::AssertionFailure() << "exit " << run.exit_code << "\n" << run.out << run.err;

@@ -40,8 +40,9 @@ TEST(OneCommand, AVoidCheckerHoldsIfItReturns) {
 TEST(OneCommand, RefusesNoCheckerSeveralAndOneThatCannotFail) {
   HS_NEEDS_JDK();
   EXPECT_TRUE(gives(of_counter("boolean isSane() { return n >= 0; }"), 2, "such as C.isSane"));
-  EXPECT_TRUE(gives(of_counter("boolean repOK() { return n > 0; } boolean valid() { return n < 9; }"),
-                    2, "several methods may be the checker: C.repOK, C.valid"));
+  EXPECT_TRUE(
+      gives(of_counter("boolean repOK() { return n > 0; } boolean valid() { return n < 9; }"), 2,
+            "several methods may be the checker: C.repOK, C.valid"));
   EXPECT_TRUE(gives(of_counter("void checkRep() {}"), 2, "the checker C.checkRep cannot fail"));
 }
 

@@ -172,14 +172,13 @@ KeptInvariant kept_by(const JavaView& view, syntax::ExprId assertion) {
 
 }  // namespace
 
-Scenario test_of_input(const JavaView& view, Scenario scenario) {
+std::vector<KeptInvariant> assumed_invariants(const JavaView& view) {
   const syntax::Program& program = view.program();
-  scenario.skips_call = true;
-  scenario.kept.clear();
+  std::vector<KeptInvariant> all;
   for (const syntax::ExprId assumption : program.assumptions)
     if (!syntax::implied_by(program[syntax::invariant_call(program, assumption).target]))
-      scenario.kept.push_back(kept_by(view, assumption));
-  return scenario;
+      all.push_back(kept_by(view, assumption));
+  return all;
 }
 
 Scenario scenario_of(const JavaView& view, const semantics::InputHeap& input) {

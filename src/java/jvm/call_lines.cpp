@@ -36,10 +36,8 @@ class Writer {
     if (names_.are_collections_built) line("built");
     for (const java::GivenResults& given : scenario_.given) answers(given);
     for (const java::Argument& a : scenario_.call.arguments) line("argument {}", text(a.value));
-    for (const java::KeptInvariant& kept : scenario_.kept)
-      line("kept {} {} {} {} {} {}", kept.owner, kept.name, kept.is_static ? "static" : "virtual",
-           kept.file.empty() ? "-" : kept.file, kept.line, fmt::join(kept.operands, " "));
-    if (scenario_.skips_call) line("skip");
+    invariants("assumed", scenario_.assumed);
+    invariants("kept", scenario_.kept);
     const java::Method& method = scenario_.call.method;
     line("run {} {} {} {}", method.owner, method.name, method.descriptor,
          names_.entry_is_static ? "static" : "virtual");
@@ -52,6 +50,12 @@ class Writer {
   template <typename... Words>
   void line(fmt::format_string<Words...> format, Words&&... words) {
     lines_ += fmt::format(format, std::forward<Words>(words)...) + '\n';
+  }
+
+  void invariants(std::string_view word, std::span<const java::KeptInvariant> all) {
+    for (const java::KeptInvariant& one : all)
+      line("{} {} {} {} {} {} {}", word, one.owner, one.name, one.is_static ? "static" : "virtual",
+           one.file.empty() ? "-" : one.file, one.line, fmt::join(one.operands, " "));
   }
 
   void stub(const JavaNames::Stub& s) {

@@ -196,7 +196,8 @@ class CheckConclusion {
       proof_of_any_size(m, *m.induction);
     else if (m.induction)
       induction(*m.induction, shown_verdict(m));
-    if (m.proof && m.verdict == Verdict::inconclusive) not_proved(*m.proof);
+    if (m.proof && m.verdict == Verdict::inconclusive && !(m.induction && m.induction->is_any_size))
+      not_proved(*m.proof);
     if (const std::string text = covered_inputs(m); !text.empty()) item('+', text);
     if (m.lists_unreached()) unreached(m.unreached);
   }

@@ -44,15 +44,18 @@ std::string covered_inputs(const MethodCheck& m) {
 std::string proved_for_any_size(const MethodCheck& m, const Induction& proof) {
   if (proof.shows != Induction::Shows::all)
     return fmt::format("some properties are proved for {} of every size", proof.structures);
-  const std::string kept = proof.other_passes.empty()
+  const bool may_break_others =
+      m.extents && m.extents->invariant.kind == Extent::Kind::open && proof.other_passes.empty();
+  const std::string kept = may_break_others ? "the invariant of its own operands"
+                           : proof.other_passes.empty()
                                ? "the invariant"
                                : fmt::format("{}", fmt::join(proof.passes, ", "));
-  return fmt::format("proved for {} of every size: it {}ends, and {}{}", proof.structures,
-                     m.options.keeps_invariants ? fmt::format("keeps {}, ", kept) : "",
-                     m.verdict == Verdict::violation ? "fails only as listed" : "cannot fail",
-                     proof.is_depth_open
-                         ? " unless the stack is full; the depth of its recursion is not proved"
-                         : "");
+  return fmt::format(
+      "{}proved for {} of every size: it {}ends, and {}{}", may_break_others ? "partly " : "",
+      proof.structures, m.options.keeps_invariants ? fmt::format("keeps {}, ", kept) : "",
+      m.verdict == Verdict::violation ? "fails only as listed" : "cannot fail",
+      proof.is_depth_open ? " unless the stack is full; the depth of its recursion is not proved"
+                          : "");
 }
 
 std::string failure_sentence(const Breakage& b) {

@@ -16,9 +16,9 @@ std::vector<ExprId> subexpressions(const Program& program, ExprId whole) {
 
 std::set<MethodId> targets_of(const Program& program, const Invoke& call) {
   std::set all{call.target};
+  if (call.of_class || !program[call.target].overridden) return all;
   const Type receiver = program[call.object].type;
-  if (call.of_class || !program[call.target].overridden || receiver.kind != Type::Kind::object)
-    return all;
+  if (receiver.kind != Type::Kind::object) return all;
   for (std::size_t i = 0; i < program.classes.size(); ++i)
     if (const ClassId of(i);
         (program[of].kind == Class::Kind::concrete || of == program.entry_owner) &&

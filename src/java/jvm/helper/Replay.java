@@ -39,9 +39,8 @@ final class Replay {
   private final List<String> arguments = new ArrayList<>();
   /** The operands of a kept invariant that are neither the receiver nor an argument. */
   private static final int RESULT = 256, OUTER = 257;
-  private final List<String[]> kept = new ArrayList<>();
+  private final List<String[]> assumed = new ArrayList<>(), kept = new ArrayList<>();
   private final Keys keys = new Keys(this::isStub);
-  private boolean skipsCall;
   private Object result;
   private Throwable exception;
 
@@ -179,7 +178,7 @@ final class Replay {
         case "static": statics.add(line); break;
         case "argument": arguments.add(line[1]); break;
         case "kept": kept.add(line); break;
-        case "skip": skipsCall = true; break;
+        case "assumed": assumed.add(line); break;
         default: break;
       }
     for (Made m : made.values())
@@ -427,9 +426,14 @@ final class Replay {
     Object receiver = call[4].equals("static") ? null : value("#0", Object.class);
     if (!call[4].equals("static") && receiver == null) throw new IllegalStateException("no receiver");
     try {
+      for (String[] invariant : assumed) assertKept(invariant, receiver, values);
+    } catch (AssertionError invalid) {
+      return "cannot build an input that satisfies the invariant";
+    }
+    try {
       result = null;
       try {
-        if (!skipsCall) result = invoke(method, receiver, values);
+        result = invoke(method, receiver, values);
       } finally {
         for (String[] invariant : kept) assertKept(invariant, receiver, values);
       }
@@ -441,7 +445,7 @@ final class Replay {
     return keys.failsAlike(exception) ? "cannot add a key whose own code fails" : threw(exception);
   }
 
-  /** The words are: kept, class, method, static or virtual, file, line, and the numbers of the operands. */
+  /** The words are: kept or assumed, class, method, static or virtual, file, line, and the numbers of the operands. */
   private void assertKept(String[] words, Object receiver, Object[] values) throws Throwable {
     Class<?> owner = named(words[1]);
     Object[] operands = new Object[words.length - 6];

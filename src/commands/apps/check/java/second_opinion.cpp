@@ -48,11 +48,12 @@ class Opinion {
   std::optional<report::Defect> first_failure(task::Reporter& reporter) {
     using End = jvm::Ending::Kind;
     for (const task::Sample& sample : samples_) {
-      const java::Scenario scenario = task::scenario_of(*places_.java(), sample);
+      java::Scenario scenario = task::scenario_of(*places_.java(), sample);
+      // A sample satisfies the invariants with the machine's identity hash codes, and a JVM has others.
+      scenario.assumed = java::assumed_invariants(*places_.java());
       const jvm::Ending end = java_.machine->run(scenario, names_, kForSample, java_.patience);
       if (end.kind != End::returned && end.kind != End::threw && end.kind != End::impossible) break;
-      if (end.kind != End::threw || !jvm::is_own_ending(end) || !is_valid_on_jvm(scenario))
-        continue;
+      if (end.kind != End::threw || !jvm::is_own_ending(end)) continue;
       if (sample.outcome && is_error(sample.outcome->kind)) {
         if (auto d = of_both(sample, reporter)) return d;
       } else if (is_defect(sample, end)) {
@@ -63,13 +64,6 @@ class Opinion {
   }
 
  private:
-  /// A sample satisfies the invariants with the machine's identity hash codes, and a JVM has others.
-  [[nodiscard]] bool is_valid_on_jvm(const java::Scenario& scenario) const {
-    const java::Scenario test = java::test_of_input(*places_.java(), scenario);
-    return test.kept.empty() || java_.machine->run(test, names_, kForSample, java_.patience).kind !=
-                                    jvm::Ending::Kind::threw;
-  }
-
   std::optional<report::Defect> of_both(const task::Sample& sample,
                                         task::Reporter& reporter) const {
     task::Task run{task_.target,

@@ -64,9 +64,15 @@ final class CheckingWalks extends Walks {
     Term call = calls.get(calls.size() - 1);
     iterators.noteAlone(call, run);
     Failure failure = failureOf(calls, run);
+    if (hasTwoSuspects(call, failure)) return false;
     if (wish.excluded.contains(call.name)) return failure == null && run.thrown == null;
     if (failure != null && !examined.contains(failure.key)) failing.putIfAbsent(failure.key, List.copyOf(calls));
     return failure == null || failure.invariant == null;
+  }
+
+  /** No invariant is tested inside a loop, so either of its two calls may be the cause. */
+  private boolean hasTwoSuspects(Term call, Failure failure) {
+    return keeps && failure != null && call.kind == Term.Kind.LOOP;
   }
 
   /** Returns null unless the latest call may have failed. */
@@ -148,7 +154,7 @@ final class CheckingWalks extends Walks {
       Value outcome = run.step(call);
       careful.noteAlone(call, run);
       Failure failure = failureOf(walk.subList(0, n), run);
-      if (wish.excluded.contains(call.name) && (failure != null || run.thrown != null)) return 0;
+      if (hasTwoSuspects(call, failure) || wish.excluded.contains(call.name) && (failure != null || run.thrown != null)) return 0;
       if (failure != null && failure.key.equals(key)) return n;
       if (Run.isLast(outcome) || failure != null && failure.invariant != null) return 0;
     }
@@ -177,6 +183,7 @@ final class CheckingWalks extends Walks {
     }
     List<Term> all = new ArrayList<>(walk);
     all.add(brokenInvariant(walk, alone));
+    if (keeps) alone.outcomes.add(Value.of('Z', 0));
     if (!all.contains(null)) keep(all, alone, walk.size() - 1, Set.of(key), null);
   }
 }

@@ -16,7 +16,7 @@ bool builds_valid_input(const programs::Project& project, const programs::Target
   constexpr task::Work kWork = 300'000;
   const lower::JavaNames& names = java_of(target).value();
   const report::NamedPlaces places(target.program, java_of(target));
-  std::vector kept = java::test_of_input(*places.java(), {}).kept;
+  std::vector kept = java::assumed_invariants(*places.java());
   if (names.entry_is_static || std::ranges::any_of(kept, &java::KeptInvariant::is_static))
     return false;
   // Any other operand may be null.
