@@ -2,6 +2,7 @@
 // The proof for lists and arrays of every size: what it proves, and what it must not.
 //
 // A row of `cases.tsv` has a class, a method, and `proved`, `faulty` or `open`. An open method is correct, and need not be proved.
+// A `huge` one fails only on an array that the trusted fact `bounded-sizes` excludes.
 #include <fstream>
 
 #include <fmt/format.h>
@@ -42,6 +43,8 @@ TEST_P(PositionsTable, ProvesTheCorrectMethodsAndNoFaultyOne) {
                     row[1], kByProofAlone));
     if (row[2] == "proved")
       EXPECT_EQ(run.exit_code, 0) << line << "\n" << run.out << run.err;
+    else if (row[2] == "huge")
+      EXPECT_TRUE(run.exit_code == 5 || says(run, "bounded-sizes")) << line << "\n" << run.out;
     else
       EXPECT_TRUE(run.exit_code == 5 || run.exit_code == 10) << line << "\n" << run.out << run.err;
   }

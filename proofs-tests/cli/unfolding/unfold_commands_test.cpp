@@ -168,8 +168,7 @@ TEST(Keeps, WorksWithEveryStrategy) {
     EXPECT_EQ(check(right).exit_code, 0) << strategy;
     EXPECT_TRUE(says(check(wrong), "error: invariant failure")) << strategy;
   }
-  EXPECT_TRUE(
-      says(heapsum({"check", right.name(), "--keeps"}), "--keeps: no invariant is assumed"));
+  EXPECT_TRUE(says(heapsum({"check", right.name(), "--keeps", "--k", "2"}), "assuming valid"));
 }
 
 }  // namespace

@@ -53,11 +53,20 @@ class Assessor {
   }
 
  private:
+  /// A proof by effects says nothing of failures, and cannot list those inside the library.
+  [[nodiscard]] bool leaves_open(const Proved& proof, const Obligation& o) const {
+    const auto is_its_invariant = [&](const Searched::Property& p) {
+      return p.kind == report::OutcomeKind::invariant && p.obligation == o;
+    };
+    return proof.open.contains(o) || (proof.by == Proved::By::effects &&
+                                      std::ranges::none_of(search_.properties, is_its_invariant));
+  }
+
   /// Returns a failing path that the proof rules out. Such a proof covers nothing.
   [[nodiscard]] const Confirmed* contradiction(const Proved& proof) const {
     const auto at = std::ranges::find_if(table_.confirmed(), [&](const Confirmed& failure) {
       const auto& name = named_for(proof.by, failure);
-      return is_by_path(failure) && (name ? !proof.open.contains(*name) : is_complete(proof));
+      return is_by_path(failure) && (name ? !leaves_open(proof, *name) : is_complete(proof));
     });
     return at == table_.confirmed().end() ? nullptr : &*at;
   }
@@ -71,12 +80,13 @@ class Assessor {
   }
 
   /// Proofs of one program leave open only what each of them does.
-  void join(const Proved& proof) {
+  void join(Proved proof) {
     if (!joint_) {
-      joint_ = proof;
+      joint_ = std::move(proof);
       return;
     }
-    std::erase_if(joint_->open, [&](const Obligation& o) { return !proof.open.contains(o); });
+    if (joint_->by == Proved::By::effects) std::swap(*joint_, proof);
+    std::erase_if(joint_->open, [&](const Obligation& o) { return !leaves_open(proof, o); });
     joint_->has_more_open &= proof.has_more_open;
     joint_->induction.trusted.insert_range(proof.induction.trusted);
   }
@@ -111,7 +121,7 @@ class Assessor {
   }
 
   void judge_properties() {
-    const auto is_shown = [&](const Obligation& o) { return joint_ && !joint_->open.contains(o); };
+    const auto is_shown = [&](const Obligation& o) { return joint_ && !leaves_open(*joint_, o); };
     const bool is_settled = found_.coverage != Coverage::open;
     const bool is_hidden = search_.has_lost_origin ||
                            (!is_settled && !std::ranges::all_of(search_.rethrows, is_shown));

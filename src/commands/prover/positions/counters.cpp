@@ -2,6 +2,7 @@
 #include "counters.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <ranges>
 
 #include <heapsum/syntax/reach.hpp>
@@ -9,6 +10,9 @@
 namespace heapsum::prover {
 
 namespace {
+
+/// A number that is always so near the length of an array is its capacity.
+constexpr Wide kFewCells = 1 << 16;
 
 bool is_small_step(const syntax::Program& program, syntax::ExprId value) {
   const auto* step = std::get_if<syntax::Arithmetic>(&program[value].node);
@@ -46,10 +50,13 @@ void bound_counters(const State& s, Value object, syntax::ClassId of, Positions&
       counters.push_back(value);
   }
   const Term is_valid = t.both(p.m.paths.reached(s), t.no(t.equal(object.term, kZero)));
+  const auto counts_in = [&](Term counter, Term length) {
+    const Term unused = t.minus(length, counter);
+    return p.solver.refutes(t.both(is_valid, t.less(unused, kZero))) &&
+           !p.solver.refutes(t.both(is_valid, t.less(t.number(kFewCells), unused)));
+  };
   for (const Term counter : counters)
-    if (std::ranges::any_of(lengths, [&](Term length) {
-          return p.solver.refutes(t.both(is_valid, t.less(length, counter)));
-        }))
+    if (std::ranges::any_of(lengths, std::bind_front(counts_in, counter)))
       t.add_fact(counter, {t.implies(t.both(p.solver.bound(), is_valid),
                                      t.at_most(counter, t.number(Wide{1} << kBitsOfElements)))});
 }

@@ -19,7 +19,7 @@ constexpr std::uint64_t kPortion = 250'000;
 
 }  // namespace
 
-z3::solver Translation::new_solver() {
+auto Translation::new_solver() -> z3::solver {
   z3::solver solver = heapsum::solver::Z3Solvers::incremental(context());
   solver.set("smt.arith.solver", kSimplex);
   loaded_ = {kNoTerm};

@@ -28,7 +28,7 @@ class Translation {
   virtual ~Translation() = default;
 
   /// The earlier solver gets no more facts.
-  z3::solver new_solver();
+  auto new_solver() -> z3::solver;
   /// Adds what is known of the terms in the formulas, and of the terms in those facts.
   void add_facts(std::vector<Term> waiting, z3::solver& solver);
   bool has_model(z3::solver& solver, const z3::expr_vector& assumed);

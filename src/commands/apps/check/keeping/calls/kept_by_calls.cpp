@@ -94,10 +94,13 @@ void KeptByCalls::add_walks(std::span<CheckedMethod> checked) {
 }
 
 std::vector<std::string> KeptByCalls::add_states(std::span<CheckedMethod> checked) {
-  const auto gate = [&](const CheckedMethod& m) { return apart_from_refusals(settings_, m.table); };
-  const bool is_open = !settings_.is_selection &&
-                       std::ranges::contains(checked, report::Verdict::inconclusive, gate) &&
-                       !std::ranges::contains(checked, report::Verdict::violation, gate);
+  bool is_open = false, is_broken = false;
+  for (const CheckedMethod& m : checked) {
+    const report::Verdict gate = apart_from_refusals(settings_, m.table);
+    is_open |= gate == report::Verdict::inconclusive;
+    is_broken |= gate == report::Verdict::violation;
+  }
+  is_open &= !is_broken && !settings_.is_selection;
   std::vector<std::string> claims;
   if (!(is_open || std::ranges::any_of(checked, lacks_calls)) || settings_.calls ||
       !settings_.admits_walks || !pass::kKeptStates.runs())
