@@ -18,6 +18,10 @@ public class Wheel {
     return s == top;
   }
 
+  public void lap() {
+    if (steps <= 50_000) steps *= 2;
+  }
+
   public void mark() {
     top.next.mark = 1;
   }

@@ -52,19 +52,19 @@ std::optional<Value> Library::of_choices(State& s, const syntax::Method& m, cons
     m_.paths.assume(s, v[0].term);
     return kDone;
   }
-  if (name == "anyBoolean") return Value{t_.fresh(kBool, m_.now())};
-  if (name == "anyLong") return Value{t_.fresh({false, kLongs}, m_.now())};
-  if (name == "anyOrder") return Value{t_.fresh({false, kInts}, m_.now())};
+  if (name == "anyBoolean") return Value{t_.fresh(kBool, m_.tick())};
+  if (name == "anyLong") return Value{t_.fresh({false, kLongs}, m_.tick())};
+  if (name == "anyOrder") return Value{t_.fresh({false, kInts}, m_.tick())};
   if (name == "indexAt") return Value{function(name, {false, kInts}, {v[0].term, v[1].term})};
   if (name == "anyString") return strings().any(strings().any_function(), kNoTerm);
   if (name == "anyInt") {
-    const Term n = t_.fresh({false, kInts}, m_.now());
+    const Term n = t_.fresh({false, kInts}, m_.tick());
     m_.paths.assume(s, t_.between(v[0].term, n, v[1].term));
     return Value{n};
   }
   if (name != "anyStrings") return {};
   const ClassId of = m.result.resolved.of;
-  const Value array = m_.allocate_array(s, of, t_.fresh({false, kSizes}, m_.now()));
+  const Value array = m_.allocate_array(s, of, t_.fresh({false, kSizes}, m_.tick()));
   const Symbol elements = strings().any_function();
   const Kinds kinds = strings().any(elements, kZero).kinds;
   m_.fill(s, {m_.elements(syntax::element_type(m_.program, of)), array, kinds},

@@ -139,7 +139,9 @@ void ClosedForm::give_up(Part& part) {
 Term ClosedForm::value_at(const Part& part, Term iteration) const {
   const Place& place = part.place;
   const Term first = place.first.term;
-  if (iteration == kZero && part.form != PartForm::cursor) return first;
+  // The base of the induction checks this value, so only a form that is `first` at 0 by its definition may skip it.
+  if (iteration == kZero && part.form != PartForm::cursor && part.form != PartForm::ring_counter)
+    return first;
   const auto counted = [&] { return t_.sum(first, t_.times(iteration, part.step)); };
   switch (part.form) {
     case PartForm::same: return first;

@@ -20,10 +20,11 @@ class LoopProver::Attempt {
       : prover_(prover), task_(task), form_(form) {}
 
   End run() {
-    if (const End base = check_base(); base != End::proved) return base;
+    const State& entry = task_.loop.entry;
+    if (const End base = compare(entry, form_.at(kZero)); base != End::proved) return base;
     if (form_.free_columns().empty() && !add_history()) return End::makes_symbols;
     head_ = form_.at(n_).state;
-    const Time begin = end_of_past();
+    const Time begin = m_.now();
     back_ = task_.iterate(head_);
     if (back_.is_dead) return End::proved;
     if (carries_new_symbol(head_, back_, begin, m_)) return End::makes_symbols;
@@ -102,15 +103,6 @@ class LoopProver::Attempt {
            std::ranges::to<std::vector>();
   }
 
-  /// The iteration is a symbol, as at the head, because a closed form may simplify the constant 0.
-  End check_base() {
-    const Term zero = t_.fresh({false, {0, 0}}, m_.tick());
-    return compare(task_.loop.entry, form_.at(zero));
-  }
-
-  /// Each symbol that is made from here on is later than the result.
-  Time end_of_past() { return m_.tick() - 1; }
-
   End compare(const State& real, const GuessedState& guessed) {
     const Differences found = differences(real, guessed, m_);
     const auto model = p_.solver.model_of(t_.both(m_.paths.reached(real), found.any), premises());
@@ -124,7 +116,7 @@ class LoopProver::Attempt {
   //   also   a free variable has its next value at j + 1
   bool add_history() {
     const State start = form_.at(j_).state;
-    const Time begin = end_of_past();
+    const Time begin = m_.now();
     const State back = task_.loop.trial(start);
     if (!back.is_dead && carries_new_symbol(start, back, begin, m_)) return false;
     went_on_ = m_.paths.reached(back);
@@ -251,7 +243,7 @@ ProvedLoop LoopProver::prove(const LoopToProve& task) {
     if (end == Attempt::End::makes_symbols) return {"makes an object in each iteration"};
     if (end == Attempt::End::no_guess) break;
   }
-  return {"has a state that is no known function of the iteration"};
+  return {"has a state that is not a known function of the iteration"};
 }
 
 Term LoopProver::was_checked(Term node) {
