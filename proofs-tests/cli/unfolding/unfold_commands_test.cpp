@@ -168,7 +168,7 @@ TEST(Keeps, WorksWithEveryStrategy) {
     EXPECT_EQ(check(right).exit_code, 0) << strategy;
     EXPECT_TRUE(says(check(wrong), "error: invariant failure")) << strategy;
   }
-  EXPECT_TRUE(says(heapsum({"check", right.name(), "--keeps", "--k", "2"}), "assuming valid"));
+  EXPECT_TRUE(says(heapsum({"check", right.name(), "--keeps", "--k", "2"}), "assuming Tree.valid"));
 }
 
 }  // namespace

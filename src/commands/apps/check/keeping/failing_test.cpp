@@ -114,12 +114,16 @@ bool TestWatch::is_pass(syntax::MethodId m) {
   if (!is_new) return known->second;
   // A call back to a method that is being examined is a recursion.
   known->second = true;
-  const auto repeats = [&](ExprId e) {
+  const auto is_repeated = [&](ExprId e) {
     const syntax::Node& node = program_[e].node;
     const auto* jump = std::get_if<syntax::Goto>(&node);
     const auto* call = std::get_if<syntax::Invoke>(&node);
     if (call == nullptr)
       return std::holds_alternative<syntax::While>(node) || (jump != nullptr && jump->back);
+    // While code is still being linked, a class may lack the implementation of a method.
+    if (program_.linker != nullptr)
+      return call->target.index() < program_.methods.size() &&
+             (!call->of_class || !call->arguments.empty()) && is_pass(call->target);
     // A static method without arguments, such as the initializer of a class, gets no node.
     return (!call->of_class || !call->arguments.empty()) &&
            std::ranges::any_of(syntax::targets_of(program_, *call),
@@ -127,7 +131,7 @@ bool TestWatch::is_pass(syntax::MethodId m) {
   };
   return known->second =
              !program_[m].is_library &&
-             std::ranges::any_of(syntax::subexpressions(program_, program_[m].body), repeats);
+             std::ranges::any_of(syntax::subexpressions(program_, program_[m].body), is_repeated);
 }
 
 Location TestWatch::node_at(const Config& c, ExprId at) const {

@@ -75,6 +75,21 @@ bool leaves_invariants_alone(const programs::Target& target) {
   return has_unread_code ? writes.empty() : std::ranges::none_of(writes, is_read);
 }
 
+bool repeats(const programs::Target& target) {
+  const syntax::Program& program = target.program;
+  const syntax::Roles roles = target.front_end()->roles();
+  const syntax::CallGraph graph = syntax::written_code(program, roles);
+  const auto is_loop = [&](syntax::ExprId e) {
+    const auto* jump = std::get_if<syntax::Goto>(&program[e].node);
+    return std::holds_alternative<syntax::While>(program[e].node) ||
+           (jump != nullptr && jump->back);
+  };
+  const syntax::ExprId call = syntax::kept_call(program);
+  return std::ranges::any_of(graph.code(call), is_loop) ||
+         std::ranges::any_of(graph.reached(call),
+                             [&](syntax::MethodId m) { return graph.is_recursive(m); });
+}
+
 verdict::Proved proof_by_effects(const syntax::Program& program) {
   verdict::Proved proof{
       .by = verdict::Proved::By::effects, .has_given_up = false, .has_more_open = true};

@@ -11,6 +11,9 @@ namespace heapsum::check {
 
 bool leaves_invariants_alone(const programs::Target& target);
 
+/// The method of `--keeps` has a loop or a recursion.
+bool repeats(const programs::Target& target);
+
 /// Returns the proof of such a method, which leaves all its own failures open.
 verdict::Proved proof_by_effects(const syntax::Program& program);
 

@@ -57,7 +57,13 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
     table.add(std::move(proof));
   };
   const bool is_read_only = leaves_invariants_alone(task.target);
-  if (is_read_only) table.add(proof_by_effects(task.program()));
+  const auto add_effects = [&] {
+    if (is_read_only) table.add(proof_by_effects(task.program()));
+  };
+  // A proof for every size also shows that a loop or a recursion ends, so it comes first.
+  const bool waits_for_size = is_read_only && pass::kInduction.runs() &&
+                              !open.gaps.contains(missing_input) && repeats(task.target);
+  if (!waits_for_size) add_effects();
   // No proof makes up for missing inputs, so it could only shorten the list of reasons.
   if (open.gaps.contains(missing_input)) effort = Effort::brief;
   if (!searched.has_unexplored && open.gaps.contains(arrays) &&
@@ -89,7 +95,10 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
   BeyondBounds& shown = *searched.shown;
   if (!shown.any_size && effort == Effort::full)
     prove_for_every_size(task, table, is_read_only ? KeptBy::effects : KeptBy::proof, shown);
-  if (shown.by_size.of_invariants) table.add(*shown.by_size.of_invariants);
+  const bool may_not_end =
+      shown.any_size && shown.any_size->induction.why_not_any_size.contains("may not end");
+  if (waits_for_size && effort == Effort::full && !may_not_end) add_effects();
+  if (shown.by_size.of_invariants && !may_not_end) table.add(*shown.by_size.of_invariants);
   if (!shown.any_size) return;
   table.add(*shown.any_size);
   if (shown.any_size->induction.is_depth_open && table.open().is_proved)
