@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# Builds the last commit with the newest versions that environment.yml gives, runs ./dev test, and checks the README's path counts.
+# Builds the last commit with the newest versions that environment.yml gives, runs ./dev test, and runs the README's commands.
 # The environment and the build stay in build/newest; delete that folder to get newer versions.
 set -euo pipefail
 root="$(cd "$(dirname "$0")/.." && pwd)"
@@ -17,11 +17,25 @@ git checkout -q --force --detach FETCH_HEAD
 
 inside() { micromamba run -p "$folder/env" "$@"; }
 
-# expect REGEX COMMAND [OPTIONS…]: the output for the README's program matches. Exit code 5 says that a bound was reached.
-expect() {
-  local output
-  output="$(inside build/release/heapsum "$2" examples/lists/contains.javalite "${@:3}")" || [ $? -eq 5 ]
-  grep -E "$1" <<<"$output" || { printf 'newest: error: heapsum %s lacks /%s/:\n%s\n' "${*:2}" "$1" "$output" >&2; exit 1; }
+# Runs each command of heapsum in the README's console blocks, and looks for the lines that the README shows under it.
+# Those lines judge the run, so the exit codes of verdicts (5 and 10) are allowed.
+check_readme() {
+  local line command='' output='' count=0
+  while IFS= read -r line; do
+    if [[ $line =~ ^\$\ (heapsum|\./dev\ heapsum)\ (.*) || $line =~ ^\$\ (\./dev)\ (run\ .*) ]]; then
+      command="heapsum ${BASH_REMATCH[2]}"
+      count=$((count + 1))
+      output="$(inside bash -c "build/release/$command" 2>&1 </dev/null)" || [[ $? =~ ^(5|10)$ ]] ||
+        { printf 'newest: error: %s failed:\n%s\n' "$command" "$output" >&2; exit 1; }
+    elif [[ $line == '$ '* || $line == '```' ]]; then
+      command=''
+    elif [ -n "$command" ] && [ "$line" != ... ] && ! grep -qxF -e "$line" <<<"$output"; then
+      printf 'newest: error: %s does not print "%s":\n%s\n' "$command" "$line" "$output" >&2
+      exit 1
+    fi
+  done <README.md
+  ((count > 0)) || { echo "newest: error: the README has no command of heapsum" >&2; exit 1; }
+  echo "newest: the README's $count commands print what it shows"
 }
 
 inside ./dev test
@@ -29,11 +43,4 @@ inside build/release/heapsum --version
 z3="$(sed -n 's/.*Z3_FULL_VERSION.*"\(.*\)".*/\1/p' "$folder/env/include/z3_version.h")"
 [[ $(inside build/release/heapsum --version) == *"Z3 $z3"* ]] || { echo "newest: error: the build does not name Z3 $z3" >&2; exit 1; }
 inside javac -version
-rows="$(grep -E '^(lazy|summary),[0-9]+,[0-9]+$' README.md)"
-for row in $rows; do
-  IFS=, read -r mode k paths <<<"$row"
-  cut="$(expect "^$paths complete paths.* cut$" run --mode "$mode" --k "$k" -q | awk '{ print $(NF - 1) }')"
-  expect ",$mode,$k,([^,]*,){3}$paths," compare --modes "$mode" --k "$k" --format csv
-  [ "$k" -ne 3 ] || expect "\b$((paths + cut)) (paths )?of $mode" diff --k "$k"
-done
-echo "newest: run, diff and compare give the README's path counts"
+check_readme

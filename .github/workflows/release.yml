@@ -12,7 +12,7 @@ jobs:
     defaults:
       run: {shell: bash}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with: {persist-credentials: false}
       - name: Compare the tag with the version
         run: |
@@ -29,7 +29,7 @@ jobs:
           docker build --build-context packages=dist --tag "heapsum:$VERSION" .
           tools/release/try_image.sh docker run --rm "heapsum:$VERSION"
           docker save "heapsum:$VERSION" | gzip > "dist/heapsum-$VERSION-image.tar.gz"
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with: {node-version: 26}
       - name: Package the extension
         run: ./dev editors --package && cp build/editors/*.vsix dist

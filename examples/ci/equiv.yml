@@ -22,7 +22,7 @@ jobs:
       - uses: actions/cache/restore@v5
         id: cache
         with: {path: /opt/heapsum/build/release/heapsum, key: "${{ steps.install.outputs.key }}"}
-      - uses: mamba-org/setup-micromamba@v2 # ./dev installs GCC 16 and CMake 4.4 with it
+      - uses: mamba-org/setup-micromamba@v3 # ./dev installs GCC 16 and CMake 4.4 with it
         if: steps.cache.outputs.cache-hit != 'true'
         with: {init-shell: none}
       - run: /opt/heapsum/dev build
@@ -30,7 +30,7 @@ jobs:
       - uses: actions/cache/save@v5
         if: steps.cache.outputs.cache-hit != 'true'
         with: {path: /opt/heapsum/build/release/heapsum, key: "${{ steps.install.outputs.key }}"}
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with: {fetch-depth: 0}
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 21}
@@ -46,6 +46,6 @@ jobs:
           case "$status $REFACTORING" in "0 "* | "5 false" | "10 false") ;; *) exit "$status" ;; esac
         env:
           REFACTORING: ${{ contains(github.event.pull_request.labels.*.name, 'refactoring') }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: always()
         with: {name: equiv-tests, path: equiv-tests, if-no-files-found: ignore}
