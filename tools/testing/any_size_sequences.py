@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Mutates the methods and checkers of correct lists and arrays, and runs each mutant that `check --keeps` proves on valid inputs.
 
-Exits with 1 if a proved mutant fails, does not end or breaks its checker, if heapsum is in error, or if an original is not proved.
+Exits with 1 if a proved mutant fails, does not end or breaks its checker, if heapsum is in error, or if an original is not
+proved.
 """
 import argparse
 import random
@@ -18,7 +19,8 @@ from pathlib import Path
 FOLDER = Path(__file__).resolve().parents[2] / "proofs-tests/bench/any-size"
 MARK = "  // Mutated from here on.\n"
 METHOD = re.compile(r"^  (?:public void|boolean) (\w+)\(.*?^  }$", re.M | re.S)
-STATEMENT = re.compile(r"(?m)(?:(?<=^    )|(?<=^      )|(?<=\) )|(?<=else ))(?!return|break|if |else |for |while |int |Node )\w[^;{}\n]*;$")
+STATEMENT = re.compile(r"(?m)(?:(?<=^    )|(?<=^      )|(?<=\) )|(?<=else ))"
+                       r"(?!return|break|if |else |for |while |int |Node )\w[^;{}\n]*;$")
 REPLACEMENTS = {
     " < ": [" <= ", " > "], " <= ": [" < "], " > ": [" >= ", " < "], " >= ": [" > "], " == ": [" != "], " != ": [" == "],
     " && ": [" || "], " || ": [" && "], " + 1": ["", " + 2"], " - 1": ["", " - 2"], "= 0": ["= 1"], "= 1": ["= 0", "= 2"],
@@ -105,8 +107,8 @@ def sweep(options: argparse.Namespace, folder: Path) -> bool:
     everything = dict(enumerate(originals + random.Random(options.seed).sample(pool, min(options.mutants, len(pool)))))
     compiled({n: (m.subject, m.text) for n, m in everything.items()}, folder / "checked")
     with ThreadPoolExecutor(options.jobs) as workers:
-        codes = list(workers.map(lambda n: PROVED if options.judge_all else exit_code(options, folder / "checked", n, everything[n]),
-                                 everything))
+        codes = list(workers.map(
+            lambda n: PROVED if options.judge_all else exit_code(options, folder / "checked", n, everything[n]), everything))
     proved = {n: m for n, m in everything.items() if codes[n] == PROVED}
     wrong = [(m, f"exit code {codes[n]}") for n, m in everything.items()
              if codes[n] not in ((PROVED,) if n < len(originals) else (PROVED, INCONCLUSIVE, VIOLATION))]

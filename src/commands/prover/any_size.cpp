@@ -62,19 +62,14 @@ class SizeProver {
     return when;
   }
 
+  /// One query for all obligations would mix their instances, and take several times as long.
   std::optional<SizeProof::Open> first_open(
       const std::function<bool(const Obligation&)>& is_meant) {
-    std::vector<std::pair<const Obligation*, Term>> cases;
-    Term some = kFalse;
     for (const Evaluation::Reached& r : evaluator_.result().obligations)
       if (is_meant(r.obligation))
-        some = t_.either(some, cases.emplace_back(&r.obligation, unexcused(r)).second);
-    const auto model = p_.shared.solver.model_of(some);
-    if (!model) return {};
-    const auto open =
-        std::ranges::find_if(cases, [&](const auto& one) { return (*model)(one.second); });
-    if (open == cases.end()) throw GiveUp{"a model does not fit its query"};
-    return described(*open->first, *model);
+        if (const auto model = p_.shared.solver.model_of(unexcused(r)))
+          return described(r.obligation, *model);
+    return {};
   }
 
   [[nodiscard]] SizeProof::Open described(const Obligation& o,

@@ -51,6 +51,16 @@ Result<unfold::Plan, std::string> plan_for(const Task& task) {
   return plan_of(task.target);
 }
 
+/// A loop along one link has one shape for each length, so within small bounds it is cheaper to run it.
+bool is_worth_unfolding(const unfold::Plan& plan, const semantics::Bounds& bounds) {
+  constexpr std::uint32_t kFewNodes = 3;
+  const bool walks_list = plan.links.size() == 1 && plan.other_passes.empty() &&
+                          std::ranges::any_of(plan.recursions, [](const unfold::Recursion& one) {
+                            return one.loop.has_value();
+                          });
+  return !plan.recursions.empty() && !plan.reads_bits && !(walks_list && bounds.k <= kFewNodes);
+}
+
 /// A reference has a class that is never new there only as an alias of an object that was read. The trace lacks the objects that
 /// the invariant has read, so their classes must be admitted as new.
 void admit_objects_of_invariant(Unfolded& unfolded) {
@@ -82,8 +92,7 @@ Task with_unfolding(Task task) {
     return task;
   }
   auto plan = plan_for(task);
-  if (settings.is_strategy_free &&
-      (!plan || plan.value().recursions.empty() || plan.value().reads_bits)) {
+  if (settings.is_strategy_free && !(plan && is_worth_unfolding(plan.value(), task.bounds))) {
     settings.invariant = Invariant::run;
     return task;
   }

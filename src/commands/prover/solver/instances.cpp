@@ -21,7 +21,6 @@ class Instances::Query {
  public:
   Query(Instances& owner, std::span<const Rule* const> premises, Depth depth)
       : o_(owner), z3_(*owner.z3_), candidates_(std::to_underlying(depth)) {
-    solver_.set("smt.relevancy", 0U);
     for (const Rule& rule : o_.rules_) offer(rule);
     for (const Rule* rule : premises) offer(*rule);
   }

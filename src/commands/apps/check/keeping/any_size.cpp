@@ -24,7 +24,7 @@ namespace {
 using OpenOfSize = prover::SizeProof::Open;
 
 ProofWork work_of_positions(const task::Task& task) {
-  constexpr std::uint64_t kSteps = 6'000'000, kSolverWork = 80'000'000, kTimesWork = 8;
+  constexpr std::uint64_t kSteps = 6'000'000, kSolverWork = 60'000'000, kTimesWork = 8;
   prover::Limits limits{kSteps, kSolverWork, task.settings.budget.until(task.deadline)};
   limits.budget.account = nullptr;
   return {limits, task.settings.budget.max_work.transform(
