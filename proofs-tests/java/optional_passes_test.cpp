@@ -97,9 +97,9 @@ public class A { private static final class Node { int key; Node left, right; } 
  private static boolean within(Node n, long low, long high) { return n == null || low < n.key && n.key < high && within(n.left, low, n.key) && within(n.right, n.key, high); }
  public void dropRoot() { if (root != null) root = root.left; } })"},
     {"check:positions", "--keeps --k 2 --unwind 2", 0, "\nsafe\n", R"(
-public class A { private static final class Node { Node next; } private Node first; private int size;
- boolean valid() { int n = 0; for (Node at = first; at != null; at = at.next) n++; return n == size; }
- public void add() { Node n = new Node(); n.next = first; first = n; size++; } })"},
+public class A { private static final class Node { Node next; } private Node first, last;
+ boolean valid() { Node end = null; for (Node at = first; at != null; at = at.next) end = at; return end == last; }
+ public void add() { Node n = new Node(); if (last == null) first = n; else last.next = n; last = n; } })"},
     {"check:full-prover", "--max-work 1000000", 0, "\nsafe\n", R"(
 import java.util.*;
 public class A { public static int f(List<String> all) { int n = 0; if (all != null) for (String s : all) if (s != null && !s.isEmpty() && s.charAt(0) == 'a') n++; return n; } })"},

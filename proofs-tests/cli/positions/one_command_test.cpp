@@ -58,7 +58,7 @@ TEST(OneCommand, TellsAWeakCheckerFromABug) {
   HS_NEEDS_JDK();
   EXPECT_TRUE(gives(of_counter("private int step; boolean repOK() { return n >= 0; }"
                                "public void reset() { n = step; }"),
-                    10, "admits too much"));
+                    10, "the checker is too weak"));
 }
 
 TEST(OneCommand, CallsARefusalNoViolation) {

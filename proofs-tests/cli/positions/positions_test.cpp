@@ -64,6 +64,7 @@ std::string name_of(const ::testing::TestParamInfo<PositionsTable::ParamType>& o
 
 INSTANTIATE_TEST_SUITE_P(Conditions, PositionsTable, classes_of("conditions"), name_of);
 INSTANTIATE_TEST_SUITE_P(Review, PositionsTable, classes_of("review"), name_of);
+INSTANTIATE_TEST_SUITE_P(SecondReview, PositionsTable, classes_of("second"), name_of);
 
 ToolRun of_queue(const std::string& options) {
   const InputFolder folder;
@@ -92,13 +93,36 @@ TEST(Positions, PrintsEachLoopInTheWordsOfTheSource) {
   HS_NEEDS_JDK();
   const ToolRun run = of_queue("--entry add -v");
   EXPECT_TRUE(gives(run, 0, "+ proved for lists of every size"));
-  EXPECT_TRUE(gives(run, 0, "n = i"));
+  EXPECT_TRUE(gives(run, 0, "n rises by 1"));
 }
 
 TEST(Positions, NamesTheLoopThatStaysOpen) {
   HS_NEEDS_JDK();
   EXPECT_TRUE(gives(of_queue("--entry grow --k 2 --unwind 2"), 5,
                     "the loop at Queue.java:17 makes an object in each iteration"));
+}
+
+/// The search must find a refusal before a proof can excuse it.
+TEST(Positions, ExcusesOnlyTheClassOfARefusal) {
+  HS_NEEDS_JDK();
+  const auto of_entry = [](const std::string& entry) {
+    return shell(fmt::format("heapsum check '{}' --entry {} --keeps --k 2 --unwind 3 --replay off",
+                             (folder_of("second") / "Turnstile.java").string(), entry));
+  };
+  EXPECT_TRUE(gives(of_entry("half"), 0, "+ proved for lists of every size"));
+  EXPECT_TRUE(gives(of_entry("half_throwsUndocumented"), 5, "is not ruled out"));
+}
+
+TEST(Positions, NamesTheFieldThatAWritingCheckerHides) {
+  HS_NEEDS_JDK();
+  const InputFolder folder;
+  folder.write("C.java", R"(public final class C { private int n, seen;
+  boolean valid() { seen = n; return n >= 0; }
+  public void set(int to) { if (to >= 0) n = to; }
+  public void lower() { if (n > 0) n = seen - 1; } })");
+  const ToolRun run = folder.run("heapsum check C.java --keeps --replay off --calls 0");
+  EXPECT_TRUE(gives(run, 5, "it reads seen, which the invariant writes"));
+  EXPECT_TRUE(gives(run, 5, "C.set every size every size"));
 }
 
 TEST(Positions, GivesTheSameBytesWithMoreThreads) {

@@ -138,7 +138,7 @@ TEST_F(KeptInJava, NoProofRestsOnABoxThatHidesAnOverflow) {
                           sum),
               "--entry m --k 2 --invariant unfold --second-opinion off");
   };
-  EXPECT_TRUE(ends(boxing("n"), 0, "proved for trees of every size"));
+  EXPECT_TRUE(ends(boxing("n"), 0, "proved for lists of every size"));
   EXPECT_TRUE(ends(boxing("n + 1"), 5, "not proved for every size"));
 }
 

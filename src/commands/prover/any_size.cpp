@@ -51,9 +51,10 @@ class SizeProver {
     using enum semantics::OutcomeKind;
     const Obligation& o = r.obligation;
     if (o.kind == unsupported) return r.when;
-    if ((task_.only_at && o.where != task_.only_at) ||
-        (o.kind == exception && task_.refusals.contains(o.where)))
-      return kFalse;
+    if (task_.only_at && o.where != task_.only_at) return kFalse;
+    // The search has seen one class at this place, and another need not be a refusal.
+    if (o.kind == exception && o.what == kOfSeveralClasses) return r.when;
+    if (o.kind == exception && task_.refusals.contains(o.where)) return kFalse;
     Term when = r.when;
     if ((o.kind == exception || o.kind == null_dereference) &&
         task_.refusals_of_null.contains(o.where))

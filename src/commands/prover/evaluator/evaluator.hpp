@@ -28,6 +28,9 @@
 
 namespace heapsum::prover {
 
+/// Obligation::what of a `throw` whose exception may have several classes.
+inline constexpr const char* kOfSeveralClasses = "Throwable";
+
 struct Evaluation {
   struct Reached {
     Obligation obligation;

@@ -79,7 +79,8 @@ Value Evaluator::of(State& s, ExprId at, const syntax::Throw& e) {
   const std::vector<Kind>& kinds = m_.objects[v.kinds];
   const bool is_known = kinds.front().of == kinds.back().of;
   raise(std::exchange(s, {}), v,
-        reached(OutcomeKind::exception, is_known ? program_[kinds[0].of].name : "Throwable", at));
+        reached(OutcomeKind::exception, is_known ? program_[kinds[0].of].name : kOfSeveralClasses,
+                at));
   return {};
 }
 

@@ -35,6 +35,10 @@ bool had_enough_work(const CheckedMethod& brief) {
          !brief.table.open().gaps.contains(report::Gap::Kind::undecided);
 }
 
+bool may_not_end(const BeyondBounds& shown) {
+  return shown.any_size && shown.any_size->induction.why_not_any_size.contains("may not end");
+}
+
 }  // namespace
 
 void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort effort,
@@ -57,13 +61,10 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
     table.add(std::move(proof));
   };
   const bool is_read_only = leaves_invariants_alone(task.target);
-  const auto add_effects = [&] {
-    if (is_read_only) table.add(proof_by_effects(task.program()));
-  };
-  // A proof for every size also shows that a loop or a recursion ends, so it comes first.
-  const bool waits_for_size = is_read_only && pass::kInduction.runs() &&
+  // A proof for every size also shows that a loop or a recursion ends, so it comes before that by effects.
+  const bool waits_for_size = is_read_only && pass::kInduction.runs() && effort == Effort::full &&
                               !open.gaps.contains(missing_input) && repeats(task.target);
-  if (!waits_for_size) add_effects();
+  if (is_read_only && !waits_for_size) table.add(proof_by_effects(task.program()));
   // No proof makes up for missing inputs, so it could only shorten the list of reasons.
   if (open.gaps.contains(missing_input)) effort = Effort::brief;
   if (!searched.has_unexplored && open.gaps.contains(arrays) &&
@@ -85,21 +86,26 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
   }
   if (!pass::kInduction.runs()) return;
   // Induction does not depend on the bounds, so it is tried once.
-  if (!searched.shown) searched.shown = beyond_bounds(task, {*beyond.rounds, is_read_only}, effort);
-  add_coarse(evidence_of(*searched.shown, induction, searched.overflows));
+  if (!searched.shown) {
+    BeyondBounds first;
+    if (waits_for_size) prove_for_every_size(task, table, KeptBy::effects, first);
+    searched.shown =
+        beyond_bounds(task, {*beyond.rounds, is_read_only && !may_not_end(first)}, effort);
+    searched.shown->any_size = std::move(first.any_size);
+    searched.shown->by_size = std::move(first.by_size);
+  }
+  BeyondBounds& shown = *searched.shown;
+  if (waits_for_size && !may_not_end(shown)) table.add(proof_by_effects(task.program()));
+  add_coarse(evidence_of(shown, induction, searched.overflows));
   // Only a proof for every size tells the calls with a null argument from the others.
   const bool excuses_null = std::ranges::any_of(table.confirmed(), [](const verdict::Confirmed& c) {
     return c.defect.kept.refusal == kNullArgument;
   });
-  if ((table.open().is_proved && !excuses_null) || open.gaps.contains(missing_input)) return;
-  BeyondBounds& shown = *searched.shown;
-  if (!shown.any_size && effort == Effort::full)
+  if (open.gaps.contains(missing_input)) return;
+  if (!shown.any_size && effort == Effort::full && (!table.open().is_proved || excuses_null))
     prove_for_every_size(task, table, is_read_only ? KeptBy::effects : KeptBy::proof, shown);
-  const bool may_not_end =
-      shown.any_size && shown.any_size->induction.why_not_any_size.contains("may not end");
-  if (waits_for_size && effort == Effort::full && !may_not_end) add_effects();
-  if (shown.by_size.of_invariants && !may_not_end) table.add(*shown.by_size.of_invariants);
-  if (!shown.any_size) return;
+  if (shown.by_size.of_invariants) table.add(*shown.by_size.of_invariants);
+  if (!shown.any_size || (table.open().is_proved && !shown.is_of_any_size())) return;
   table.add(*shown.any_size);
   if (shown.any_size->induction.is_depth_open && table.open().is_proved)
     table.add(premise_of_depth(beyond.accepted));

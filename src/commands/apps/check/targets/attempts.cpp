@@ -18,6 +18,7 @@
 #include "keeping/on_trees.hpp"
 #include "keeping/other_passes.hpp"
 #include "keeping/whole_inputs.hpp"
+#include "keeping/writing_checker.hpp"
 
 #include "../java/origins.hpp"
 #include "analyses.hpp"
@@ -188,6 +189,7 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
     add_proofs_of_searched(task, beyond, induction, reporter_, checked);
     search_other_passes(task, java, beyond, reporter_, checked);
     if (!beyond.opinion_on) add_ownership(at, task, checked);
+    if (auto premise = premise_of_writing_checker(target)) checked.table.add(*std::move(premise));
   } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
     go_on_with({verdict::unexplored(report::NamedPlaces(target.program, java_of(target)).entry(),
                                     "memory ran out, and nothing is known of the method")},

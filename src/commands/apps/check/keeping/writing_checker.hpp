@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// A search or a proof runs the method in the state that the assumed checker leaves, but a caller need not run the checker.
+#pragma once
+
+#include <optional>
+
+#include <heapsum/programs/target.hpp>
+#include <heapsum/verdict/evidence.hpp>
+
+namespace heapsum::check {
+
+/// Returns a premise that stays open if a checker writes a field of the input that the method of `--keeps` reads.
+std::optional<verdict::Premise> premise_of_writing_checker(const programs::Target& target);
+
+}  // namespace heapsum::check
