@@ -58,7 +58,7 @@ bool is_worth_unfolding(const unfold::Plan& plan, const semantics::Bounds& bound
                           std::ranges::any_of(plan.recursions, [](const unfold::Recursion& one) {
                             return one.loop.has_value();
                           });
-  return !plan.recursions.empty() && !plan.reads_bits && !(walks_list && bounds.k <= kFewNodes);
+  return !plan.recursions.empty() && !plan.reads_bits && (!walks_list || bounds.k > kFewNodes);
 }
 
 /// A reference has a class that is never new there only as an alias of an object that was read. The trace lacks the objects that
@@ -92,7 +92,7 @@ Task with_unfolding(Task task) {
     return task;
   }
   auto plan = plan_for(task);
-  if (settings.is_strategy_free && !(plan && is_worth_unfolding(plan.value(), task.bounds))) {
+  if (settings.is_strategy_free && (!plan || !is_worth_unfolding(plan.value(), task.bounds))) {
     settings.invariant = Invariant::run;
     return task;
   }

@@ -22,7 +22,8 @@ std::string cell_of(const Extent& extent) {
 
 Statements table_of_extents(const CheckFindings& findings) {
   using Row = std::array<std::string, 3>;
-  if (std::ranges::none_of(findings.methods, [](const MethodCheck& m) { return bool(m.extents); }))
+  if (std::ranges::none_of(findings.methods,
+                           [](const MethodCheck& m) { return m.extents.has_value(); }))
     return {};
   std::vector<Row> rows{{"method", "invariant", "no failure"}};
   for (const MethodCheck& m : findings.methods) {

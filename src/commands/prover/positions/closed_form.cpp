@@ -151,12 +151,12 @@ bool ClosedForm::replace_refuted(const State& real, const GuessedState& guessed,
     guess_sweeps();
     return true;
   }
-  for (const auto& [column, differs] : found.of_columns)
-    if (model(differs) && !columns_[column].free) {
-      give_up(column);
-      return true;
-    }
-  return false;
+  const auto refuted = std::ranges::find_if(found.of_columns, [&](const auto& one) {
+    return model(one.second) && !columns_[one.first].free;
+  });
+  if (refuted == found.of_columns.end()) return false;
+  give_up(refuted->first);
+  return true;
 }
 
 bool ClosedForm::widen_kinds(const State& head, const State& back) {

@@ -76,10 +76,12 @@ class LoopProver::Attempt {
     };
     for (const auto& [before, after] : numbers)
       if (falls(before, after) || falls(after, before)) return true;
-    for (const auto& [a, b] : std::views::cartesian_product(numbers, numbers))
-      if (has_free && a != b && falls(t_.minus(a.first, b.first), t_.minus(a.second, b.second)))
-        return true;
-    return false;
+    const auto gap_closes = [&](const auto& both) {
+      const auto& [a, b] = both;
+      return a != b && falls(t_.minus(a.first, b.first), t_.minus(a.second, b.second));
+    };
+    return has_free &&
+           std::ranges::any_of(std::views::cartesian_product(numbers, numbers), gap_closes);
   }
 
   /// Returns the state of a run that never leaves the loop.

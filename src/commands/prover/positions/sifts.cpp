@@ -214,7 +214,7 @@ class SiftGuesses {
       const syntax::Type type = loop_.types[slot];
       const Term value = loop_.entry.variables[slot].term;
       if (is_fixed(slot) && (type.is_number() || type.is_reference()) &&
-          !(type.kind == syntax::Type::Kind::object && syntax::is_array(m_.program, type.of)) &&
+          (type.kind != syntax::Type::Kind::object || !syntax::is_array(m_.program, type.of)) &&
           m_.elements(type) == column && !std::ranges::contains(all, value))
         all.push_back(value);
     }

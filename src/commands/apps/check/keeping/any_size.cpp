@@ -113,7 +113,7 @@ void prove_by_positions(const task::Task& task, const unfold::TreeTask& known, K
   // A recursion that is no loop is the matter of the proof on trees, and so is the reason.
   if (into.any_size && proof.open && proof.open->what == OpenOfSize::What::unsupported) return;
   verdict::Proved& evidence =
-      into.any_size.emplace(verdict::Proved::By::any_size, bool(proof.open));
+      into.any_size.emplace(verdict::Proved::By::any_size, proof.open.has_value());
   if (!proof.open) {
     evidence.open = refusals_of(known);
     evidence.induction = induction_of(proof, task.target, *source);

@@ -39,6 +39,33 @@ bool may_not_end(const BeyondBounds& shown) {
   return shown.any_size && shown.any_size->induction.why_not_any_size.contains("may not end");
 }
 
+/// The method writes nothing that the invariant reads. Induction takes that as a proof, unless a loop may not end.
+BeyondBounds shown_with_size(const task::Task& task, const verdict::Table& searched,
+                             std::uint32_t rounds) {
+  BeyondBounds first;
+  prove_for_every_size(task, searched, KeptBy::effects, first);
+  BeyondBounds all = beyond_bounds(task, {rounds, !may_not_end(first)}, Effort::full);
+  all.any_size = std::move(first.any_size);
+  all.by_size = std::move(first.by_size);
+  return all;
+}
+
+BeyondBounds shown_for_any_length(const task::Task& task, Effort effort, CheckedMethod& searched) {
+  const report::MethodCheck& row = searched.table.search()->row;
+  task::Task rest = row.assumes_separation ? lazily(task) : task;
+  rest.settings.budget.spend(searched.work - task::kWorkOfSetup);
+  const Work more = kForAnyLength / (effort == Effort::brief ? kPartForBriefInduction : 1);
+  AnyLength found = for_any_length(std::move(rest), kTimesForAnyLength * searched.work + more);
+  searched.work += found.work;
+  // The search has then seen each path, and has dropped only those on objects that share a part.
+  if (row.assumes_separation && found.complete == row.complete)
+    std::erase_if(found.shown.open, [&](const Site& site) {
+      return !std::ranges::contains(searched.table.confirmed(), obligation_at(site),
+                                    &verdict::Confirmed::expression);
+    });
+  return std::move(found.shown);
+}
+
 }  // namespace
 
 void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort effort,
@@ -69,31 +96,14 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
   if (open.gaps.contains(missing_input)) effort = Effort::brief;
   if (!searched.has_unexplored && open.gaps.contains(arrays) &&
       open.gaps.size() == 1 + open.gaps.count(limit) && pass::kFreeLengths.runs()) {
-    const report::MethodCheck& row = table.search()->row;
-    task::Task rest = row.assumes_separation ? lazily(task) : task;
-    rest.settings.budget.spend(searched.work - task::kWorkOfSetup);
-    const Work more = kForAnyLength / (effort == Effort::brief ? kPartForBriefInduction : 1);
-    AnyLength found = for_any_length(std::move(rest), kTimesForAnyLength * searched.work + more);
-    searched.work += found.work;
-    // The search has then seen each path, and has dropped only those on objects that share a part.
-    if (row.assumes_separation && found.complete == row.complete)
-      std::erase_if(found.shown.open, [&](const Site& site) {
-        return !std::ranges::contains(table.confirmed(), obligation_at(site),
-                                      &verdict::Confirmed::expression);
-      });
-    add_coarse(evidence_of(found.shown, lengths));
+    add_coarse(evidence_of(shown_for_any_length(task, effort, searched), lengths));
     if (table.open().is_proved) return;
   }
   if (!pass::kInduction.runs()) return;
   // Induction does not depend on the bounds, so it is tried once.
-  if (!searched.shown) {
-    BeyondBounds first;
-    if (waits_for_size) prove_for_every_size(task, table, KeptBy::effects, first);
-    searched.shown =
-        beyond_bounds(task, {*beyond.rounds, is_read_only && !may_not_end(first)}, effort);
-    searched.shown->any_size = std::move(first.any_size);
-    searched.shown->by_size = std::move(first.by_size);
-  }
+  if (!searched.shown)
+    searched.shown = waits_for_size ? shown_with_size(task, table, *beyond.rounds)
+                                    : beyond_bounds(task, {*beyond.rounds, is_read_only}, effort);
   BeyondBounds& shown = *searched.shown;
   if (waits_for_size && !may_not_end(shown)) table.add(proof_by_effects(task.program()));
   add_coarse(evidence_of(shown, induction, searched.overflows));

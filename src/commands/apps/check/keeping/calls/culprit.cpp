@@ -64,7 +64,7 @@ std::optional<std::size_t> Culprits::index_of(const callers::Call& call) const {
 }
 
 /// The last call has one object of the program, and that is the broken one, or was returned by it. Or the call has made it.
-bool Culprits::is_plain(const BreakingCalls& found) const {
+bool Culprits::is_plain(const BreakingCalls& found) {
   const callers::Call& last = found.last();
   if (std::ranges::count(last.operands, OperandKind::result, &callers::Operand::kind) > 1)
     return false;

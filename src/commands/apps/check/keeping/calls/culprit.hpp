@@ -30,7 +30,7 @@ class Culprits {
   [[nodiscard]] std::optional<std::size_t> index_of(const callers::Call& call) const;
   [[nodiscard]] std::optional<std::size_t> culprit_of(const BreakingCalls& found,
                                                       std::span<CheckedMethod> checked) const;
-  [[nodiscard]] bool is_plain(const BreakingCalls& found) const;
+  [[nodiscard]] static bool is_plain(const BreakingCalls& found);
 
   callers::Api& api_;
   const Settings& settings_;
