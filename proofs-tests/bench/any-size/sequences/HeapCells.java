@@ -1,5 +1,5 @@
 public class HeapCells {
-  private int[] cells;
+  private int[] cells = new int[2];
   private int size;
 
   private static HeapCells of(int[] keys, int slack) {

@@ -1,5 +1,5 @@
 public class PositiveRing {
-  private int[] cells;
+  private int[] cells = new int[2];
   private int start, size;
 
   private static PositiveRing of(int[] keys, int slack) {

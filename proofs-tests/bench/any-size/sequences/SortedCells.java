@@ -1,5 +1,5 @@
 public class SortedCells {
-  private int[] cells;
+  private int[] cells = new int[2];
   private int size;
 
   private static SortedCells of(int[] keys, int slack) {

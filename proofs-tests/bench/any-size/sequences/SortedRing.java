@@ -7,9 +7,14 @@ public class SortedRing {
   private Node head;
   private int size;
 
+  public SortedRing() {
+    head = new Node();
+    head.next = head;
+  }
+
   private static SortedRing of(int[] keys, int slack) {
     SortedRing all = new SortedRing();
-    Node last = all.head = new Node();
+    Node last = all.head;
     for (int key : keys) {
       last = last.next = new Node();
       last.key = key;
