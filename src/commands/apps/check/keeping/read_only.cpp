@@ -19,10 +19,12 @@ bool has_node(const syntax::Program& program, const std::vector<syntax::ExprId>&
       code, [&](syntax::ExprId e) { return std::holds_alternative<Node>(program[e].node); });
 }
 
-/// A ghost field of the input only says which facts were assumed already.
-std::set<syntax::FieldOf> real_writes(const syntax::Program& program,
+/// In Java without JML, a ghost field only says which facts were assumed already. Any other may be the user's.
+std::set<syntax::FieldOf> real_writes(const programs::Target& target,
                                       const std::vector<syntax::ExprId>& code) {
+  const syntax::Program& program = target.program;
   std::set all = syntax::field_use(program, code).writes;
+  if (!program.is_from_class_files() || !target.clauses.empty()) return all;
   std::erase_if(all, [&](const syntax::FieldOf& f) {
     return f != syntax::kElements && syntax::field(program, f).is_ghost;
   });
@@ -69,9 +71,9 @@ bool leaves_invariants_alone(const programs::Target& target) {
   const bool has_unread_code = has_node<syntax::Unsupported>(program, checkers);
   if (std::ranges::any_of(reads, is_drawn) ||
       (!is_pure &&
-       (has_unread_code || std::ranges::any_of(real_writes(program, checkers), is_read))))
+       (has_unread_code || std::ranges::any_of(real_writes(target, checkers), is_read))))
     return false;
-  const std::set writes = real_writes(program, method);
+  const std::set writes = real_writes(target, method);
   return has_unread_code ? writes.empty() : std::ranges::none_of(writes, is_read);
 }
 

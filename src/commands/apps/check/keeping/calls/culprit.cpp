@@ -94,9 +94,10 @@ std::optional<std::size_t> Culprits::culprit_of(const BreakingCalls& found,
       }))
     return last;
   if (settings_.accepted.sharing || found.crash) return {};
+  if (settings_.is_selection) return last && may_share(checked[*last].table) ? last : std::nullopt;
   for (const callers::Call& call : std::span(found.calls).first(found.last_of_class() + 1))
     if (const auto at = index_of(call); at && may_share(checked[*at].table)) return at;
-  return settings_.is_selection ? std::nullopt : last;
+  return last;
 }
 
 report::Defect Culprits::defect_of(const BreakingCalls& found, std::size_t culprit) const {
