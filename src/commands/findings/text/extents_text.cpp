@@ -27,6 +27,10 @@ Statements table_of_extents(const CheckFindings& findings) {
     return {};
   std::vector<Row> rows{{"method", "invariant", "no failure"}};
   for (const MethodCheck& m : findings.methods) {
+    if (!m.extents && m.verdict == Verdict::safe) {
+      rows.push_back({m.entry, "none", word(Extent::Kind::every_size)});
+      continue;
+    }
     const Extents extents = m.extents.value_or(Extents{});
     rows.push_back({m.entry, cell_of(extents.invariant), cell_of(extents.failures)});
   }
