@@ -24,7 +24,7 @@ bool may_share(const verdict::Table& table) {
 }
 
 bool is_about(const std::string& checker, const report::PlaceInSource& assertion) {
-  return assertion.text.starts_with(checker + " after ");
+  return assertion.text.starts_with(checker + " ") && assertion.text.contains(" after ");
 }
 
 /// The defect of a path keeps its input, which can be replayed, and shows the structure that the calls have built.
