@@ -116,6 +116,15 @@ public class A { private int mode; public void set(int key) { if (key * 31 + 7 =
 public final class A { private static final class Node { Node next; } private Node top; private int size;
  public void push() { Node n = new Node(); n.next = top; top = n; size++; }
  public void pop() { if (size > 0) { top = top.next; size--; } } })"},
+    {"check:last-walks", "--keeps --k 2 --unwind 2", 10, "calls reach it", R"(
+public final class A { private static final class Node { Node next; } private Node top; private int size, pops;
+ boolean valid() { int n = 0; for (Node at = top; at != null; at = at.next) n++; return n == size; }
+ public void push() { Node n = new Node(); n.next = top; top = n; size++; }
+ public void pop() { if (top == null) return; top = top.next; pops++; if (size != 37 || pops != 9) size--; } })"},
+    {"check:kept-states", "--keeps --k 2 --unwind 2", 5, "No sequence of public calls fails or breaks A.valid", R"(
+public final class A { private static final class Node { Node next; } private Node top; private int size;
+ boolean valid() { int n = 0; for (Node at = top; at != null; at = at.next) n++; return n == size; }
+ public void push(int times) { for (int i = 0; i < times && i < 2; i++) { Node n = new Node(); n.next = top; top = n; size++; } } })"},
     {"scan:concrete-drivers", "--max-work 1000000", 10, "\n1 bug\n", R"(
 public class A { public static int f(int b) { int[] t = new int[2]; return t[new java.util.Scanner("" + b).next().length()]; } })"},
     {"scan:symbolic-drivers", "--max-work 1000000", 10, "\n1 bug\n", R"(

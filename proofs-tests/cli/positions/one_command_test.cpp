@@ -71,6 +71,43 @@ TEST(OneCommand, CallsARefusalNoViolation) {
   EXPECT_FALSE(says(run, "violation")) << run.out;
 }
 
+TEST(OneCommand, ADocumentedThrowExcusesNoOtherClass) {
+  HS_NEEDS_JDK();
+  const auto of_body = [](const std::string& body) {
+    return of_counter(
+        "boolean repOK() { return n >= 0; } public void set(int to) { if (to >= 0) n = to; }"
+        "RuntimeException why() { return n < 5000 ? new IllegalStateException() : new "
+        "ArithmeticException(); } RuntimeException odd() { return new IllegalStateException(); }"
+        "public void f() throws IllegalStateException { " +
+            body + " }",
+        "--entry f");
+  };
+  const std::string other = "may also throw ArithmeticException";
+  EXPECT_TRUE(gives(of_body("if (n % 2 == 0) throw n <= 50 ? new IllegalStateException() : new "
+                            "ArithmeticException();"),
+                    5, other));
+  EXPECT_TRUE(
+      gives(of_body("int i = 0; while (i < n) i++; if (n % 2 == 0) throw why();"), 5, other));
+  EXPECT_TRUE(gives(of_body("if (n % 2 == 1) throw odd();"), 0, "it is documented"));
+  EXPECT_TRUE(
+      gives(of_body("if (n % 2 == 1) throw new IllegalStateException();"), 0, "it is documented"));
+}
+
+TEST(OneCommand, TheLengthOfAnArraySaysWhetherItIsAsNew) {
+  HS_NEEDS_JDK();
+  const auto of_test = [](const std::string& test) {
+    return of_counter(
+        "private int[] a = {}; boolean repOK() { return a != null; }"
+        "public void add() { a = java.util.Arrays.copyOf(a, a.length + 1); }"
+        "public int f() { if (" +
+            test + ") throw new IllegalStateException(); return a[0]; }",
+        "--entry f");
+  };
+  EXPECT_TRUE(gives(of_test("a.length == 0"), 0, "only on an empty structure"));
+  EXPECT_TRUE(
+      gives(of_test("a.length % 64 == 0"), 10, "also throws on a structure that is not empty"));
+}
+
 std::string with_line_breaks(const std::string& text) {
   return std::regex_replace(text, std::regex(R"(\\n)"), "\n");
 }

@@ -15,9 +15,12 @@
 namespace heapsum::testing::positions_test {
 namespace {
 
-/// These bounds cut the search at once, so only a proof gives exit code 0.
-constexpr const char* kByProofAlone =
-    "--keeps --k 1 --unwind 0 --max-array-length 1 --replay off --calls 0 -j 1 --timeout 0";
+/// The bounds cut the search, so only a proof gives exit code 0. A proof excuses only the refusals that a search has found.
+std::string options_for(const std::string& table) {
+  return fmt::format("--keeps {} --replay off --calls 0 -j 1 --timeout 0",
+                     table == "third" ? "--k 2 --unwind 3 --max-array-length 2"
+                                      : "--k 1 --unwind 0 --max-array-length 1");
+}
 
 std::filesystem::path folder_of(const std::string& table) {
   return root() / "proofs-tests/cli/positions" / table;
@@ -40,7 +43,7 @@ TEST_P(PositionsTable, ProvesTheCorrectMethodsAndNoFaultyOne) {
     ++runs;
     const ToolRun run = classes.run(
         fmt::format("heapsum check {} --class-path . --entry {} --assume-method valid {}", name,
-                    row[1], kByProofAlone));
+                    row[1], options_for(table)));
     if (row[2] == "proved")
       EXPECT_EQ(run.exit_code, 0) << line << "\n" << run.out << run.err;
     else if (row[2] == "huge")
@@ -65,6 +68,7 @@ std::string name_of(const ::testing::TestParamInfo<PositionsTable::ParamType>& o
 INSTANTIATE_TEST_SUITE_P(Conditions, PositionsTable, classes_of("conditions"), name_of);
 INSTANTIATE_TEST_SUITE_P(Review, PositionsTable, classes_of("review"), name_of);
 INSTANTIATE_TEST_SUITE_P(SecondReview, PositionsTable, classes_of("second"), name_of);
+INSTANTIATE_TEST_SUITE_P(ThirdReview, PositionsTable, classes_of("third"), name_of);
 
 ToolRun of_queue(const std::string& options) {
   const InputFolder folder;
@@ -121,7 +125,7 @@ TEST(Positions, NamesTheFieldThatAWritingCheckerHides) {
   public void set(int to) { if (to >= 0) n = to; }
   public void lower() { if (n > 0) n = seen - 1; } })");
   const ToolRun run = folder.run("heapsum check C.java --keeps --replay off --calls 0");
-  EXPECT_TRUE(gives(run, 5, "it reads seen, which the invariant writes"));
+  EXPECT_TRUE(gives(run, 5, "the invariant writes seen, which is read afterwards"));
   EXPECT_TRUE(gives(run, 5, "C.set every size every size"));
 }
 

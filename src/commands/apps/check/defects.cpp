@@ -64,12 +64,6 @@ bool clears_reference(const java::GivenResults& given) {
          std::ranges::any_of(given.values, [](const java::Value& v) { return !is_default(v); });
 }
 
-/// An Error, such as AssertionError, never refuses a call.
-bool is_error_class(const syntax::Program& program, syntax::ClassId thrown) {
-  return std::ranges::any_of(program[thrown].is_a,
-                             [&](syntax::ClassId of) { return program[of].name == "Error"; });
-}
-
 class Confirmer {
  public:
   Confirmer(const Explored& explored, const Java& java)
@@ -194,12 +188,14 @@ class Confirmer {
     d.kept.needs_inner_fields = needs_inner_fields(program_, input, path.steps + kMoreSteps);
     if (!roles_) roles_ = task_.target.front_end()->roles();
     if (d.kind == OutcomeKind::null_dereference && java_of(task_.target)) {
-      const auto is_refused = [&](const semantics::InputHeap& one) {
-        return dereferences_null_element(program_, *roles_, one, path.steps + kMoreSteps);
-      };
-      const auto all =
-          is_refused(input) ? explored_.kept.inputs_of_throw(desk_, site.where) : std::nullopt;
-      if (all && std::ranges::all_of(*all, is_refused)) d.kept.refusal = kNullArgument;
+      std::vector arguments =
+          null_elements_at(program_, *roles_, site.where, input, path.steps + kMoreSteps,
+                           [&] { return explored_.kept.inputs_of_throw(desk_, site.where); });
+      if (arguments.empty()) return;
+      d.kept.refusal = kNullArgument;
+      // A proof excuses the calls in which such an argument is null, so it must be the only cause.
+      if (arguments.size() > 1) shared_refusals_.insert(site);
+      if (d.cause) d.cause->null_arguments = std::move(arguments);
       return;
     }
     if (site.kind != OutcomeKind::exception || is_error_class(program_, path.outcome().of)) return;

@@ -196,8 +196,8 @@ class EmptinessTests {
       Pruner(pruned_, program_, t.at).prune(program_[t.entry].body);
     pruned_.target.program = syntax::without_keeping(std::move(pruned_.target.program));
     for (const FieldOf& f : t.tested)
-      if (is_state(f) && f != syntax::kElements && f.first != program_.statics && f != outer_ &&
-          !is_enum(f.first))
+      if (f != syntax::kElements && (is_state(f) || syntax::is_array(program_, f.first)) &&
+          f.first != program_.statics && f != outer_ && !is_enum(f.first))
         tested_.insert(f);
   }
 
@@ -209,12 +209,7 @@ class EmptinessTests {
     callers::ThrowInValidState& facts = found_.facts;
     facts.occurs_on_new_object = input.has_value();
     facts.has_query = has_query();
-    facts.tests_only_flags =
-        !tested_.empty() && std::ranges::all_of(tested_, [&](const FieldOf& f) {
-          const Type type = syntax::field(program_, f).type.resolved;
-          return type.kind == Type::Kind::boolean ||
-                 (type.kind == Type::Kind::object && is_enum(type.of));
-        });
+    facts.tests_only_flags = tests_only_flags();
     if (!input || callers::refusal_of(facts)) return std::move(found_);
     Variant other = pruned_;
     if (const auto is_empty =
@@ -249,6 +244,20 @@ class EmptinessTests {
   }
   [[nodiscard]] bool is_enum(syntax::ClassId c) const {
     return roles_.ordinal && is_subclass(program_, c, roles_.ordinal->first);
+  }
+
+  [[nodiscard]] bool tests_only_flags() const {
+    const auto is_flag = [&](const FieldOf& f) {
+      const Type type = syntax::field(program_, f).type.resolved;
+      return type.kind == Type::Kind::boolean ||
+             (type.kind == Type::Kind::object && is_enum(type.of));
+    };
+    const auto is_static_number = [&](const FieldOf& f) {
+      return f != syntax::kElements && f.first == program_.statics && is_state(f) &&
+             syntax::field(program_, f).type.resolved.is_number();
+    };
+    return throw_.are_all_tested && !tested_.empty() && std::ranges::all_of(tested_, is_flag) &&
+           std::ranges::none_of(throw_.tested, is_static_number);
   }
 
   /// The class has its own `isEmpty` or `size`, which writes nothing, and the invariant reads what it reads.
@@ -316,6 +325,7 @@ class EmptinessTests {
 
   std::optional<ExprId> is_as_new(Variant& v, const Variant& on_new, const InputHeap& input) const {
     std::optional<ExprId> test;
+    if (throw_.tested.contains(syntax::kElements)) return test;  // cells are not compared
     const auto each = [&](const guard::Terms& terms, const Config& c) {
       const auto* eval = std::get_if<semantics::Eval>(&c.control);
       if (eval == nullptr || eval->expr != call_) return;

@@ -16,6 +16,7 @@ struct ThrowUnderTest {
   syntax::ExprId at;
   syntax::MethodId entry;            // the user's method that the wrappers call
   std::set<syntax::FieldOf> tested;  // the fields on which the tests before it depend
+  bool are_all_tested;               // it depends on no others, on any path
   /// The throw has another excuse on this valid input.
   std::function<bool(const semantics::InputHeap&)> is_excused;
 };

@@ -21,7 +21,7 @@ using semantics::OutcomeKind;
 
 namespace {
 
-constexpr std::size_t kFewPaths = 3, kMostThrows = 64;
+constexpr std::size_t kFewPaths = 3, kMostThrows = 2048;
 
 /// A depth-first search has its smallest inputs at one of its ends.
 void keep_first_and_last(KeptPaths::Paths& kept, const Config& path) {

@@ -80,6 +80,23 @@ class MethodTests {
         read, [&](LocalSlot s) { return s.index() >= 1 && s.index() <= parameters; });
   }
 
+  /// One of the expressions reads a variable with several assignments, so other tests decide its value.
+  [[nodiscard]] bool reads_reassigned(const std::vector<ExprId>& values) const {
+    const auto is_reassigned = [&](ExprId e) {
+      const auto* variable = std::get_if<syntax::Variable>(&program_[e].node);
+      if (variable == nullptr || is_class_name(e) ||
+          (program_.temporaries.contains(variable->name) && value_of_temporary(e)))
+        return false;
+      return std::ranges::count_if(code_, [&](ExprId store) {
+               const auto* assign = std::get_if<syntax::Assign>(&program_[store].node);
+               return assign != nullptr && assign->slot == variable->slot;
+             }) > 1;
+    };
+    return std::ranges::any_of(values, [&](ExprId value) {
+      return std::ranges::any_of(syntax::subexpressions(program_, value), is_reassigned);
+    });
+  }
+
   /// Returns the variable of which the expression is a plain copy, if the method assigns that nowhere.
   [[nodiscard]] std::optional<LocalSlot> copied_by(ExprId e) const {
     const syntax::Node& node = program_[e].node;
@@ -254,6 +271,8 @@ Stack stack_at_dereference(const Program& program, const InputHeap& input,
 struct Guard {
   bool reads_argument = false;
   std::set<syntax::FieldOf> fields{};
+  bool is_reassigned = false;  // it may depend on more than those fields
+  bool is_of_caller = false;   // another call of the method with the throw may have another test
 };
 
 /// A helper may only throw, so the test is that of the innermost method which has one.
@@ -264,21 +283,27 @@ Guard guard_of(const Program& program, const syntax::Roles& roles, const Stack& 
   for (std::size_t i = 1; i <= program[stack.back().in].parameters.size(); ++i)
     from_arguments.emplace(i);
   const syntax::CallGraph code = syntax::written_code(program, roles);
-  std::set<syntax::FieldOf> passed;  // what the arguments of the current method depend on
+  Guard passed;  // what the arguments of the current method depend on
   for (const explore::Active& active : stack | std::views::reverse) {
     const MethodTests method(program, roles, active.in, from_arguments);
-    const auto fields_behind = [&](std::vector<ExprId> values) {
-      std::set<syntax::FieldOf> all;
+    const auto behind = [&](std::vector<ExprId> values) {
+      Guard all;
       if (method.add_sources(values, program[active.in].parameters.size())) all = passed;
-      for (const ExprId value : values) all.merge(code.effects(value).reads);
+      for (const ExprId value : values) all.fields.merge(code.effects(value).reads);
+      all.is_reassigned |= method.reads_reassigned(values);
       return all;
     };
-    if (const std::vector<ExprId> own = method.tests_before(active.at); !own.empty())
-      guard = {std::ranges::any_of(own, [&](ExprId e) { return method.reads_argument(e); }),
-               fields_behind(own)};
+    guard.is_of_caller = true;
+    if (const std::vector<ExprId> own = method.tests_before(active.at); !own.empty()) {
+      guard = behind(own);
+      guard.reads_argument =
+          std::ranges::any_of(own, [&](ExprId e) { return method.reads_argument(e); });
+    }
     from_arguments = method.passed_by(active.at);
-    if (const auto* call = std::get_if<syntax::Invoke>(&program[active.at].node))
-      passed = fields_behind(call->arguments);
+    if (const auto* call = std::get_if<syntax::Invoke>(&program[active.at].node)) {
+      passed = behind(call->arguments);
+      passed.is_of_caller = true;
+    }
   }
   return guard;
 }
@@ -305,6 +330,32 @@ bool has_other_callers(const Program& program, const Stack& stack) {
   return std::ranges::any_of(stack, [&](const explore::Active& a) { return calls[a.in] > 1; });
 }
 
+/// Returns the argument of the entry that the stack dereferences, if it stands for an element and is null.
+std::optional<std::size_t> null_element_in(const Program& program, const syntax::Roles& roles,
+                                           const Stack& stack, const InputHeap& input) {
+  std::optional<LocalSlot> slot;
+  for (const explore::Active& active : stack) {
+    const syntax::Node& node = program[active.at].node;
+    const auto* call = std::get_if<syntax::Invoke>(&node);
+    const std::vector<ExprId> operands = syntax::children(node);
+    const std::size_t place =
+        slot ? slot->index() - (call != nullptr && call->of_class ? 1 : 0) : 0;
+    if ((call == nullptr && !std::holds_alternative<syntax::ReadField>(node)) ||
+        place >= operands.size())
+      return {};
+    slot = MethodTests(program, roles, active.in, {}).copied_by(operands[place]);
+    if (!slot) return {};
+  }
+  const std::vector<syntax::Parameter>& parameters = program[program.entry].parameters;
+  if (!slot || slot->index() == 0 || slot->index() > parameters.size()) return {};
+  const std::size_t argument = slot->index() - 1;
+  const syntax::Type type = parameters[argument].type.resolved;
+  if (type.kind != syntax::Type::Kind::object || !roles.element_types.contains(type.of) ||
+      !std::holds_alternative<semantics::NullValue>(input.arguments[argument]))
+    return {};
+  return argument;
+}
+
 }  // namespace
 
 Refusal refusal_in(const task::Task& task, const syntax::Roles& roles, ExprId at,
@@ -327,35 +378,38 @@ Refusal refusal_in(const task::Task& task, const syntax::Roles& roles, ExprId at
     guard = guard_of(program, roles, stack_at_throw(program, *other, most_steps));
   }
   if (roles.foreign.contains(stack.front().in)) return {};
-  Emptiness found =
-      emptiness_at(task, roles, {at, stack.back().in, std::move(guard.fields), tests_argument});
+  const bool is_whole =
+      !guard.is_reassigned && (!guard.is_of_caller || !has_other_callers(program, stack));
+  Emptiness found = emptiness_at(
+      task, roles, {at, stack.back().in, std::move(guard.fields), is_whole, tests_argument});
   const auto ground = callers::refusal_of(found.facts);
   return {ground ? sentence_of(*ground) : "", found.has_other_excuse, ground && found.is_open,
           std::move(found.other_input), std::move(found.deferred)};
 }
 
-bool dereferences_null_element(const Program& program, const syntax::Roles& roles,
-                               const InputHeap& input, std::uint64_t most_steps) {
-  if (roles.is_entry_equality) return false;
+std::vector<std::size_t> null_elements_at(const Program& program, const syntax::Roles& roles,
+                                          ExprId at, const InputHeap& input,
+                                          std::uint64_t most_steps, const AllInputs& all) {
+  if (roles.is_entry_equality) return {};
   const Stack stack = stack_at_dereference(program, input, most_steps);
-  std::optional<LocalSlot> slot;
-  for (const explore::Active& active : stack) {
-    const syntax::Node& node = program[active.at].node;
-    const auto* call = std::get_if<syntax::Invoke>(&node);
-    const std::vector<ExprId> operands = syntax::children(node);
-    const std::size_t place =
-        slot ? slot->index() - (call != nullptr && call->of_class ? 1 : 0) : 0;
-    if ((call == nullptr && !std::holds_alternative<syntax::ReadField>(node)) ||
-        place >= operands.size())
-      return false;
-    slot = MethodTests(program, roles, active.in, {}).copied_by(operands[place]);
-    if (!slot) return false;
+  const auto first = null_element_in(program, roles, stack, input);
+  if (!first) return {};
+  if (stack.front().at == at && !has_other_callers(program, stack)) return {*first};
+  const auto inputs = all();
+  if (!inputs) return {};
+  std::set found{*first};
+  for (const InputHeap& one : *inputs) {
+    const auto argument =
+        null_element_in(program, roles, stack_at_dereference(program, one, most_steps), one);
+    if (!argument) return {};
+    found.insert(*argument);
   }
-  const std::vector<syntax::Parameter>& parameters = program[program.entry].parameters;
-  if (!slot || slot->index() == 0 || slot->index() > parameters.size()) return false;
-  const syntax::Type type = parameters[slot->index() - 1].type.resolved;
-  return type.kind == syntax::Type::Kind::object && roles.element_types.contains(type.of) &&
-         std::holds_alternative<semantics::NullValue>(input.arguments[slot->index() - 1]);
+  return {std::from_range, found};
+}
+
+bool is_error_class(const Program& program, syntax::ClassId thrown) {
+  return std::ranges::any_of(program[thrown].is_a,
+                             [&](syntax::ClassId of) { return program[of].name == "Error"; });
 }
 
 std::size_t nodes_in(const Program& program, const InputHeap& input) {

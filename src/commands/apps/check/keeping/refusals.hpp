@@ -35,14 +35,20 @@ Refusal refusal_in(const task::Task& task, const syntax::Roles& roles, syntax::E
                    const semantics::InputHeap& input, std::uint64_t most_steps,
                    const AllInputs& all);
 
-/// The run on the input ends where it dereferences an argument that stands for an element, and which is null.
-bool dereferences_null_element(const syntax::Program& program, const syntax::Roles& roles,
-                               const semantics::InputHeap& input, std::uint64_t most_steps);
+/// Returns the arguments, counted from 0, of which each path to this null dereference has one there. They stand for elements.
+/// Returns none if some path dereferences anything else. Requires: `input` makes the entry fail at `at`.
+std::vector<std::size_t> null_elements_at(const syntax::Program& program,
+                                          const syntax::Roles& roles, syntax::ExprId at,
+                                          const semantics::InputHeap& input,
+                                          std::uint64_t most_steps, const AllInputs& all);
 
 /// Counts the objects of linked classes.
 std::size_t nodes_in(const syntax::Program& program, const semantics::InputHeap& input);
 
 /// The assumed invariants return true on the input.
 bool is_valid_input(const syntax::Program& program, const semantics::InputHeap& input);
+
+/// An `Error` is never a refusal.
+bool is_error_class(const syntax::Program& program, syntax::ClassId thrown);
 
 }  // namespace heapsum::check

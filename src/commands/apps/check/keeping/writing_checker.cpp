@@ -6,18 +6,68 @@
 #include <fmt/format.h>
 
 #include <heapsum/syntax/keeping.hpp>
-#include <heapsum/syntax/roles.hpp>
+
+#include "ownership/value_flow.hpp"
 
 namespace heapsum::check {
 
 namespace {
 
-std::vector<syntax::ExprId> users_code_in(const syntax::Program& program,
-                                          const std::set<syntax::MethodId>& methods) {
-  std::vector<syntax::ExprId> all;
-  for (const syntax::MethodId m : methods)
-    if (!program[m].is_library) all.append_range(syntax::subexpressions(program, program[m].body));
-  return all;
+/// Finds the fields that the checkers write in objects which they have not made themselves.
+class CheckerWrites final : ValueFlow {
+ public:
+  CheckerWrites(const programs::Target& target, const syntax::Roles& roles)
+      : ValueFlow(target, roles) {}
+
+  std::set<syntax::FieldOf> all() && {
+    for (const syntax::MethodId m : syntax::invariant_methods(program_)) {
+      std::vector operands{typed(kInput, {syntax::Type::Kind::object, program_[m].owner})};
+      for (const syntax::Parameter& p : program_[m].parameters)
+        operands.push_back(typed(kInput, p.type.resolved));
+      try {
+        run(m, operands);
+      } catch (const GaveUp&) {
+        continue;  // neither a search nor a proof has seen the rest
+      }
+    }
+    return std::move(found_);
+  }
+
+ private:
+  static constexpr AbstractObject kInput{AbstractObject::Kind::foreign};
+
+  AbstractObjects loaded(const AbstractObject& /*holder*/, const syntax::FieldOf& /*f*/,
+                         syntax::Type type) override {
+    return typed(kInput, type);
+  }
+  /// What a static field leads to, such as a logger, is not a part of the object.
+  AbstractObjects loaded_static(const syntax::FieldOf& /*f*/, syntax::Type /*type*/) override {
+    return {};
+  }
+  /// A collection of the JDK stores its views in itself.
+  void stored(syntax::ExprId /*at*/, const AbstractObject* holder, const syntax::FieldOf& f,
+              const AbstractObjects& /*value*/) override {
+    if (f == syntax::kElements ? holder != nullptr && syntax::is_array(program_, holder->type)
+                               : !roles_.library.contains(f.first) ||
+                                     !syntax::field(program_, f).type.resolved.is_reference())
+      found_.insert(f);
+  }
+  void given_away(syntax::ExprId /*at*/, const AbstractObjects& /*objects*/) override {}
+
+  std::set<syntax::FieldOf> found_;
+};
+
+/// A method may run the checker itself, as in an assertion. What that reads does not count.
+std::set<syntax::FieldOf> reads_of_method(const syntax::Program& program,
+                                          const syntax::Roles& roles) {
+  const std::vector<syntax::MethodId> checkers = syntax::invariant_methods(program);
+  const syntax::CallGraph code(program, {[&](syntax::ExprId e) { return roles.starts.contains(e); },
+                                         [&](const syntax::Invoke&, syntax::MethodId m) {
+                                           return roles.passing.contains(m) ||
+                                                  roles.facts.contains(m) ||
+                                                  std::ranges::contains(checkers, m);
+                                         }});
+  return code.effects(syntax::kept_call(program)).reads;
 }
 
 }  // namespace
@@ -27,30 +77,29 @@ std::optional<verdict::Premise> premise_of_writing_checker(const programs::Targe
   if (!syntax::keeps_invariants(program)) return {};
   const auto source = target.front_end();
   const syntax::Roles roles = source->roles();
-  const syntax::CallGraph graph = syntax::written_code(program, roles);
-  std::set<syntax::MethodId> of_checkers, of_method = graph.reached(syntax::kept_call(program));
+  const syntax::CallGraph written = syntax::written_code(program, roles);
+  std::vector<syntax::ExprId> all, own;
   for (const syntax::ExprId assumption : program.assumptions)
-    of_checkers.merge(graph.reached(assumption));
-  // A method may run the checker itself, as in an assertion.
-  if (std::ranges::any_of(syntax::invariant_methods(program),
-                          [&](syntax::MethodId m) { return of_method.contains(m); }))
-    std::erase_if(of_method, [&](syntax::MethodId m) { return of_checkers.contains(m); });
-  const std::vector<syntax::ExprId> checkers = users_code_in(program, of_checkers);
-  const auto is_made_by_checker = [&](syntax::ClassId of) {
-    return std::ranges::any_of(checkers, [&](syntax::ExprId e) {
-      const auto* made = std::get_if<syntax::New>(&program[e].node);
-      return made != nullptr && is_subclass(program, made->of, of);
-    });
-  };
-  const std::set reads = syntax::field_use(program, users_code_in(program, of_method)).reads;
-  for (const syntax::FieldOf& f : syntax::field_use(program, checkers).writes)
-    if (f != syntax::kElements && reads.contains(f) && !program[f.first].is_made() &&
-        !program[f.first].is_stream && !syntax::field(program, f).is_ghost &&
-        !is_made_by_checker(f.first))
+    for (const syntax::MethodId m : written.reached(assumption)) {
+      all.append_range(written.parts(program[m].body));
+      if (!program[m].is_library) own.append_range(written.parts(program[m].body));
+    }
+  const std::set writes = syntax::field_use(program, all).writes;
+  const syntax::FieldUse of_checker = syntax::field_use(program, own);
+  const std::set of_method = reads_of_method(program, roles);
+  for (const syntax::FieldOf& f : CheckerWrites(target, roles).all()) {
+    const bool is_cell = f == syntax::kElements;
+    if (!writes.contains(f) || (!is_cell && program[f.first].is_stream)) continue;
+    // The asserted checker sees the write too. A flag is taken for a mark that each run sets anew.
+    const bool is_read_again =
+        of_checker.writes.contains(f) && of_checker.reads.contains(f) &&
+        (is_cell || syntax::field(program, f).type.resolved.kind != syntax::Type::Kind::boolean);
+    if (of_method.contains(f) || is_read_again)
       return verdict::Premise{
-          .sentence = fmt::format("it reads {}, which the invariant writes, and was checked only "
-                                  "after such a write; let the invariant use a local variable",
-                                  source->field_name(f.first, f.second))};
+          .sentence = fmt::format("the invariant writes {}, which is read afterwards; let it use a "
+                                  "local variable",
+                                  is_cell ? "an array" : source->field_name(f.first, f.second))};
+  }
   return {};
 }
 

@@ -9,7 +9,7 @@
 
 namespace heapsum::check {
 
-/// Returns a premise that stays open if a checker writes a field of the input that the method of `--keeps` reads.
+/// Returns a premise that stays open if a checker writes something in the input that the method of `--keeps`, or the checker, reads.
 std::optional<verdict::Premise> premise_of_writing_checker(const programs::Target& target);
 
 }  // namespace heapsum::check

@@ -17,6 +17,7 @@
 #include "keeping/calls/valid_input.hpp"
 #include "keeping/on_trees.hpp"
 #include "keeping/other_passes.hpp"
+#include "keeping/thrown_classes.hpp"
 #include "keeping/whole_inputs.hpp"
 #include "keeping/writing_checker.hpp"
 
@@ -190,6 +191,8 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
     search_other_passes(task, java, beyond, reporter_, checked);
     if (!beyond.opinion_on) add_ownership(at, task, checked);
     if (auto premise = premise_of_writing_checker(target)) checked.table.add(*std::move(premise));
+    if (auto premise = premise_of_thrown_classes(target, checked.table))
+      checked.table.add(*std::move(premise));
   } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
     go_on_with({verdict::unexplored(report::NamedPlaces(target.program, java_of(target)).entry(),
                                     "memory ran out, and nothing is known of the method")},
