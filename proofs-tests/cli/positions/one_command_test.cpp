@@ -129,7 +129,8 @@ TEST_P(PlantedInContainer, EachFaultIsFound) {
     std::string text = correct.str();
     const std::string old = with_line_breaks(row.at(1));
     text.replace(text.find(old), old.size(), row.size() > 2 ? with_line_breaks(row[2]) : "");
-    EXPECT_TRUE(gives(of_file(GetParam(), text), 10, "invariant failure")) << line;
+    EXPECT_TRUE(gives(of_file(GetParam(), text, "--max-work 2000000"), 10, "invariant failure"))
+        << line;
   }
   EXPECT_EQ(planted, 3U);
 }

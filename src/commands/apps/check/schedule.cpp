@@ -205,6 +205,9 @@ class Checker {
   CheckedMethod within_given(std::size_t at, task::Rung given) {
     // The only method gets the whole budget in its first turn.
     if (checked_.size() > 1) given.how.budget.bookmark = &carried_[at].bookmark;
+    // Calls have decided the verdict of the class, so its other methods get no long search.
+    if (!broken_.empty() && settings_.raises_for_keeps)
+      given.most = work_for_keeps() / checked_.size();
     std::optional<AnyDepthRace> race;
     if (settings_.raised.heaps) race.emplace();
     Ladder ladder =
