@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/syntax/keeping.hpp>
+#include <heapsum/task/folding.hpp>
 
 #include "ownership/value_flow.hpp"
 
@@ -70,6 +71,12 @@ std::set<syntax::FieldOf> reads_of_method(const syntax::Program& program,
   return code.effects(syntax::kept_call(program)).reads;
 }
 
+/// An invariant that unfolds as a whole writes only on its way to false, as a logger does.
+bool leaves_valid_inputs_alone(const programs::Target& target) {
+  const auto plan = task::plan_of(target);
+  return plan && plan.value().other_passes.empty();
+}
+
 }  // namespace
 
 std::optional<verdict::Premise> premise_of_writing_checker(const programs::Target& target) {
@@ -94,7 +101,7 @@ std::optional<verdict::Premise> premise_of_writing_checker(const programs::Targe
     const bool is_read_again =
         of_checker.writes.contains(f) && of_checker.reads.contains(f) &&
         (is_cell || syntax::field(program, f).type.resolved.kind != syntax::Type::Kind::boolean);
-    if (of_method.contains(f) || is_read_again)
+    if ((of_method.contains(f) || is_read_again) && !leaves_valid_inputs_alone(target))
       return verdict::Premise{
           .sentence = fmt::format("the invariant writes {}, which is read afterwards; let it use a "
                                   "local variable",
