@@ -108,6 +108,20 @@ TEST(OneCommand, TheLengthOfAnArraySaysWhetherItIsAsNew) {
       gives(of_test("a.length % 64 == 0"), 10, "also throws on a structure that is not empty"));
 }
 
+TEST(OneCommand, ACheckerMayMarkNodesButNotRememberItsAnswer) {
+  HS_NEEDS_JDK();
+  const auto of_checker = [](const std::string& body) {
+    return of_counter(
+        "private boolean flag; boolean repOK() { " + body + " } public void lower() { n--; }",
+        "--replay off --calls 0 --entry lower");
+  };
+  const std::string doubt = "the invariant writes flag";
+  EXPECT_TRUE(gives(of_checker("if (flag) return true; flag = n >= 0; return flag;"), 5, doubt));
+  EXPECT_TRUE(gives(of_checker("if (flag) return true; flag = true; return n >= 0;"), 5, doubt));
+  EXPECT_TRUE(gives(of_checker("if (flag) return false; flag = true; flag = false; return true;"),
+                    0, "C.lower safe"));
+}
+
 std::string with_line_breaks(const std::string& text) {
   return std::regex_replace(text, std::regex(R"(\\n)"), "\n");
 }

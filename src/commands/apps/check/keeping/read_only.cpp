@@ -5,6 +5,7 @@
 #include <ranges>
 
 #include <heapsum/syntax/keeping.hpp>
+#include <heapsum/syntax/loops.hpp>
 #include <heapsum/syntax/roles.hpp>
 
 #include "obligations.hpp"
@@ -81,15 +82,9 @@ bool repeats(const programs::Target& target) {
   const syntax::Program& program = target.program;
   const syntax::Roles roles = target.front_end()->roles();
   const syntax::CallGraph graph = syntax::written_code(program, roles);
-  const auto is_loop = [&](syntax::ExprId e) {
-    const auto* jump = std::get_if<syntax::Goto>(&program[e].node);
-    return std::holds_alternative<syntax::While>(program[e].node) ||
-           (jump != nullptr && jump->back);
-  };
-  const syntax::ExprId call = syntax::kept_call(program);
-  return std::ranges::any_of(graph.code(call), is_loop) ||
-         std::ranges::any_of(graph.reached(call),
-                             [&](syntax::MethodId m) { return graph.is_recursive(m); });
+  return std::ranges::any_of(graph.reached(syntax::kept_call(program)), [&](syntax::MethodId m) {
+    return graph.is_recursive(m) || !syntax::loops_in(program, graph, program[m].body).empty();
+  });
 }
 
 verdict::Proved proof_by_effects(const syntax::Program& program) {

@@ -71,6 +71,20 @@ std::set<syntax::FieldOf> reads_of_method(const syntax::Program& program,
   return code.effects(syntax::kept_call(program)).reads;
 }
 
+/// The code stores only constants in the flag, and clears it somewhere, as a walk does with the nodes that it has visited.
+bool is_mark(const syntax::Program& program, const std::vector<syntax::ExprId>& code,
+             const syntax::FieldOf& f) {
+  bool is_cleared = false;
+  for (const syntax::ExprId e : code) {
+    const auto* write = std::get_if<syntax::WriteField>(&program[e].node);
+    if (write == nullptr || syntax::field_of(program, *write) != f) continue;
+    const auto* constant = std::get_if<syntax::Boolean>(&program[write->value].node);
+    if (constant == nullptr) return false;
+    is_cleared |= !constant->value;
+  }
+  return is_cleared;
+}
+
 /// An invariant that unfolds as a whole writes only on its way to false, as a logger does.
 bool leaves_valid_inputs_alone(const programs::Target& target) {
   const auto plan = task::plan_of(target);
@@ -97,10 +111,9 @@ std::optional<verdict::Premise> premise_of_writing_checker(const programs::Targe
   for (const syntax::FieldOf& f : CheckerWrites(target, roles).all()) {
     const bool is_cell = f == syntax::kElements;
     if (!writes.contains(f) || (!is_cell && program[f.first].is_stream)) continue;
-    // The asserted checker sees the write too. A flag is taken for a mark that each run sets anew.
+    // The asserted checker sees the write too.
     const bool is_read_again =
-        of_checker.writes.contains(f) && of_checker.reads.contains(f) &&
-        (is_cell || syntax::field(program, f).type.resolved.kind != syntax::Type::Kind::boolean);
+        of_checker.writes.contains(f) && of_checker.reads.contains(f) && !is_mark(program, own, f);
     if ((of_method.contains(f) || is_read_again) && !leaves_valid_inputs_alone(target))
       return verdict::Premise{
           .sentence = fmt::format("the invariant writes {}, which is read afterwards; let it use a "
