@@ -84,6 +84,7 @@ struct KeptFacts {
       other_input{};  // the throw is no refusal, since it occurs on this structure too, which is not empty
   bool needs_inner_fields = false;  // the failing run reads a field of an inner object
   std::string implied{};  // the generated method, if the broken invariant is an implied one
+  bool is_law_by_name = false;  // the defect breaks a law, whose meaning only names suggest
 };
 
 /// A failing run: the input that leads to it, and what that input has in common with all that do.
@@ -190,6 +191,15 @@ struct Extents {
   Extent invariant{}, failures{};
 };
 
+/// What --keeps knows of a method's effect on the entries of its container, and of its result.
+struct ContentsClaim {
+  enum class Kind : std::uint8_t { proved, open, broken, not_covered };
+  Kind kind = Kind::not_covered;
+  std::string meaning{};   // that was expected: "removes its key"; empty if the method has no role
+  std::string sentence{};  // the statement that is proved, or the reason that there is none
+  bool is_of_interface = false;  // java.util gives the meaning; otherwise the name suggests it
+};
+
 /// Lines of the user's Java code that no explored path reached, in ascending order.
 struct UnreachedLines {
   std::string file;
@@ -215,7 +225,8 @@ struct MethodCheck {
   bool assumes_keys = false, stores_unasserted_keys = false;
   /// Of the rule of ownership: a failure on objects that share a part was dropped, or the method may make objects share one.
   bool assumes_separation = false, breaks_separation = false;
-  std::optional<Extents> extents{};  // only with --keeps
+  std::optional<Extents> extents{};         // only with --keeps
+  std::optional<ContentsClaim> contents{};  // only with --keeps, and in a container
 
   [[nodiscard]] Verdict gate() const { return apart_from_excused.value_or(verdict); }
   /// Only a verdict that claims safety lists its unreached lines.
@@ -263,6 +274,9 @@ struct CheckFindings {
   std::vector<std::string>
       built_claims{};              // what holds of the states that calls build, where no proof does
   bool suits_built_inputs = true;  // a hint may recommend that option
+  /// What keeps the statements of single methods from describing their class, as sentences.
+  std::vector<std::string> contents_gaps{};
+  bool requires_contents = false;  // --contents
 
   /// Returns the verdict that chooses the exit code.
   [[nodiscard]] Verdict gate() const { return apart_from_excused.value_or(verdict); }
@@ -271,6 +285,7 @@ struct CheckFindings {
 const char* word(Verdict verdict);
 const char* word(Standing standing);
 const char* word(Extent::Kind kind);
+const char* word(ContentsClaim::Kind kind);
 /// "rejected argument"
 const char* word(Label label);
 /// "null dereference", "uncaught exception Full", "endless loop"

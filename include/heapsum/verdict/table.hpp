@@ -38,6 +38,8 @@ class Table {
   void add(Built evidence);
   void add(Premise evidence);
   void add(Note evidence);
+  /// The claim decides nothing by itself. A broken one is never replaced. The table has a search.
+  void add(report::ContentsClaim claim);
   /// The search has left out something that it did not know of.
   void add(Gap omission);
   /// The failures that pass the test need an input that may not exist. Each becomes a gap with the sentence that the test returns.

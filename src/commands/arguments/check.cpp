@@ -238,6 +238,14 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
       "--keeps", [&into] { into.what.keeps.emplace(); },
       "Check that each method keeps the class's checker true, wherever a caller gets an object "
       "back. The checker has @CheckRep or a name such as repOK, unless --assume-method names it");
+  check.add_flag_callback(
+      "--contents",
+      [&into] {
+        into.what.keeps.emplace();
+        into.how.requires_contents = true;
+      },
+      "Like --keeps, but pass only if each method of a container is proved to be the operation "
+      "that its interface or its name suggests");
   add_contracts(check, into.what);
   add_bounds_of_check(check, into.how, flags);
   add_property(check, into);

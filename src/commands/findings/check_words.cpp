@@ -77,6 +77,11 @@ const char* word(Extent::Kind kind) {
   return kWords.at(static_cast<std::size_t>(kind));
 }
 
+const char* word(ContentsClaim::Kind kind) {
+  constexpr std::array kWords{"every size", "open", "broken", "not covered"};
+  return kWords.at(static_cast<std::size_t>(kind));
+}
+
 const Defect* defect_of(const CheckFindings& findings, const Property& p) {
   const auto at = std::ranges::find_if(findings.defects, [&](const Defect& d) {
     return d.kind == p.kind && d.where.text == p.where.text && shown(d.where) == shown(p.where);

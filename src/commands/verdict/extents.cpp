@@ -51,8 +51,9 @@ report::Extents extents_of(const Table& table, const Assessment& found) {
   report::Extents all{found.proves_invariants ? proved : searched,
                       found.proves_failures ? proved : searched};
   for (const Premise& premise : table.premises())
-    lower_to(held_under(coverage_of(premise.gate)),
-             premise.is_of_depth ? all.failures : all.invariant);
+    if (!premise.is_of_contents)
+      lower_to(held_under(coverage_of(premise.gate)),
+               premise.is_of_depth ? all.failures : all.invariant);
   for (const Confirmed& failure : table.confirmed()) {
     const report::Defect& d = failure.defect;
     const bool is_refusal = d.is_warning && !d.kept.refusal.empty();

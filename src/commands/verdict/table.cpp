@@ -101,6 +101,11 @@ void Table::add(Built evidence) { held_.built = std::move(evidence); }
 void Table::add(Premise evidence) { held_.premises.push_back(std::move(evidence)); }
 void Table::add(Note evidence) { held_.notes.push_back(std::move(evidence)); }
 
+void Table::add(report::ContentsClaim claim) {
+  std::optional<report::ContentsClaim>& known = held_.search.value().row.contents;
+  if (!known || known->kind != report::ContentsClaim::Kind::broken) known = std::move(claim);
+}
+
 void Table::add(Gap omission) { held_.search.value().gaps.push_back(std::move(omission)); }
 
 void Table::doubt(const std::function<std::optional<std::string>(const report::Defect&)>& why) {

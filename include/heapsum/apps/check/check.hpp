@@ -69,6 +69,7 @@ struct Settings {
   bool assumes_separation = true;   // with --keeps: no two objects of the input share a part
   bool admits_walks = false;        // with --keeps: no option replaces code or restricts the calls
   bool has_found_checkers = false;  // and no --assume-method has named them
+  bool requires_contents = false;   // with --keeps: contents are part of the verdict
 };
 
 /// Sets all that --inputs built implies.
