@@ -20,6 +20,9 @@ if(ICONV)
   target_link_libraries(heapsum_library PRIVATE iconv)
 endif()
 
+target_link_options(heapsum PRIVATE ${HEAPSUM_WITHOUT_RPATH})
+target_link_options(heapsum_library PRIVATE ${HEAPSUM_WITHOUT_RPATH})
+
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/heapsum)
 install(TARGETS heapsum RUNTIME COMPONENT tool)
 install(TARGETS heapsum_library EXPORT heapsum

@@ -23,6 +23,17 @@ bool is_installed(const std::string& program) {
   return shell("command -v " + program).exit_code == 0;
 }
 
+/// Returns the RPATH and RUNPATH of the binary, without the folder of Z3, which an environment of conda needs.
+std::string search_paths(const std::string& binary) {
+  const ToolRun section = shell("readelf -d " + binary);
+  EXPECT_NE(section.out.find("NEEDED"), std::string::npos) << section.err;
+  return shell(fmt::format(
+                   "readelf -d {} | sed -nE 's/.*R(UN)?PATH.*\\[(.*)\\]/\\2/p' | tr : '\\n' | "
+                   "while read -r d; do [ -e \"$d/libz3.so\" ] || echo \"$d\"; done",
+                   binary))
+      .out;
+}
+
 /// A prefix that heapsum is installed into, once for all tests.
 class Installed : public ::testing::Test {
  protected:
@@ -62,6 +73,7 @@ TEST_F(Installed, NamesNoFolderOfTheBuild) {
       fmt::format("grep -rlF {} {}/prefix/lib {}/prefix/share || true", kBuild, path(), path()));
   for (const std::string ending : {".cmake\n", ".pc\n", ".1\n"})
     EXPECT_EQ(run.out.find(ending), std::string::npos) << run.out;
+  EXPECT_EQ(search_paths(path("prefix/bin/heapsum")), "");
 }
 
 TEST_F(Installed, HasAManualWhoseLinksResolve) {
@@ -155,6 +167,7 @@ TEST(DebianPackage, NamesAllThatItsBinaryNeedsAndRunsWhereItIsUnpacked) {
   const std::set<std::string> named = dependencies(deb), needed = packages_of(binary);
   EXPECT_GE(needed.size(), 5U);
   for (const std::string& package : needed) EXPECT_TRUE(named.contains(package)) << package;
+  EXPECT_EQ(search_paths(binary), "");
   EXPECT_EQ(shell("ldd " + binary + " | grep 'not found'").out, "");
   const ToolRun run = shell(binary + " run -q examples/lists/contains.javalite");
   EXPECT_EQ(run.exit_code, 0) << run.err;
