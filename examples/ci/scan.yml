@@ -19,7 +19,7 @@ jobs:
           echo /opt/heapsum/build/release >> "$GITHUB_PATH"
         env:
           HEAPSUM: https://example.org/heapsum.git
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         id: cache
         with: {path: /opt/heapsum/build/release/heapsum, key: "${{ steps.install.outputs.key }}"}
       - uses: mamba-org/setup-micromamba@v3 # ./dev installs GCC 16 and CMake 4.4 with it
@@ -27,11 +27,11 @@ jobs:
         with: {init-shell: none}
       - run: /opt/heapsum/dev build
         if: steps.cache.outputs.cache-hit != 'true'
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         if: steps.cache.outputs.cache-hit != 'true'
         with: {path: /opt/heapsum/build/release/heapsum, key: "${{ steps.install.outputs.key }}"}
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 21}
       - name: Scan
         run: |
