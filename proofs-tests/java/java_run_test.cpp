@@ -38,19 +38,19 @@ void set_version(const std::string& class_file, char major) {
   file.put(major);
 }
 
-TEST(JavaRun, AClassOfJava25IsRunAndCheckedAndANewerOneWithAWarning) {
+TEST(JavaRun, AClassOfJava27IsRunAndCheckedAndANewerOneWithAWarning) {
   HS_NEEDS_JDK();
   const Compiled classes("proofs-tests/java/printing/Numbers.java");
   const std::string file = classes.path("Numbers.class");
   const ToolRun java = shell(jdk_home() + "/bin/java -cp " + classes.path() + " Numbers");
   ASSERT_EQ(java.exit_code, 0) << java.err;
-  for (const char major : {char{69}, char{70}}) {
+  for (const char major : {char{71}, char{72}}) {
     set_version(file, major);
     EXPECT_EQ(findings(file, {})["paths"][0]["printed"], java.out);
     const ToolRun checked = heapsum({"check", file, "--entry", "main"});
     EXPECT_EQ(checked.exit_code, 0) << checked.out << checked.err;
     const bool warns = checked.err.find("newer than 69 (Java 25)") != std::string::npos;
-    EXPECT_EQ(warns, major == 70) << checked.err;
+    EXPECT_EQ(warns, major == 72) << checked.err;
   }
 }
 

@@ -25,7 +25,7 @@ using Bytes = std::span<const std::uint8_t>;
 inline constexpr unsigned kOldestMajor = 45;
 inline constexpr unsigned kNewestMajor = 69;
 
-/// A warning to print for a class of a newer version; empty: it is of a known one.
+/// A warning to print for a class whose format may be newer; empty: it has a known one.
 std::string warning_of(const ClassFile& c);
 
 /// `name` is what complaints call the file. The result keeps nothing of `bytes`.

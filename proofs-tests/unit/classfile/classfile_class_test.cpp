@@ -18,7 +18,7 @@ ByteList index_of(std::size_t i) {
 }
 
 TEST(Class, OfEveryVersionThatIsReadIsRead) {
-  for (unsigned major = 45; major <= 69; ++major) {
+  for (unsigned major = 45; major <= 71; ++major) {
     ClassBytes c;
     c.major_version = static_cast<std::uint16_t>(major);
     EXPECT_EQ(read_right(c.bytes()).major_version, major);
@@ -37,15 +37,24 @@ TEST(Class, OfAVersionBeforeTheFirstIsRefused) {
 
 TEST(Class, OfAVersionThatIsNotKnownYetIsReadWithAWarning) {
   ClassBytes c;
-  c.major_version = 69;
+  c.major_version = 71;
   EXPECT_EQ(warning_of(read_right(c.bytes())), "");
-  for (const std::uint16_t major : std::vector<std::uint16_t>{70, 65535}) {
+  for (const std::uint16_t major : std::vector<std::uint16_t>{72, 65535}) {
     c.major_version = major;
     const std::string warning = warning_of(read_right(c.bytes()));
     EXPECT_NE(warning.find("class A has version " + std::to_string(major) + ".0, newer than 69"),
               std::string::npos)
         << warning;
   }
+}
+
+TEST(Class, WithPreviewFeaturesIsReadWithAWarningAfterJava25) {
+  ClassFile c = read_right(ClassBytes().bytes());
+  c.minor_version = 65535;
+  c.major_version = 69;
+  EXPECT_EQ(warning_of(c), "");
+  c.major_version = 70;
+  EXPECT_NE(warning_of(c).find("has version 70.65535, newer than 69"), std::string::npos);
 }
 
 TEST(Class, HasANameASuperclassAndInterfaces) {

@@ -130,7 +130,9 @@ void read_body(Cursor& at, const RawPool& raw, ClassFile& c) {
 }  // namespace
 
 std::string warning_of(const ClassFile& c) {
-  if (c.major_version <= kNewestMajor) return {};
+  // Java 26 and 27 have the format of Java 25, unless a class uses a preview feature.
+  constexpr unsigned kJava27 = 71, kPreview = 0xFFFF;
+  if (c.major_version <= (c.minor_version == kPreview ? kNewestMajor : kJava27)) return {};
   return fmt::format(
       "{}: warning: class {} has version {}.{}, newer than {} (Java 25): it is read as if it had "
       "that one\n",
