@@ -59,11 +59,16 @@ struct Role {
   std::string_view parameters{};
   bool has_result = false;
   /// The interface of java.util that gives the role, such as "Set". It is empty if only the name suggests it.
-  std::string_view interface{};
+  std::string_view interface {};
+  /// How many copies of one key the class is expected to hold.
+  enum class Copies : std::uint8_t { any, one, many };
+  Copies copies = Copies::any;
 };
 
 /// Returns the words that continue "it": "removes its argument".
 std::string_view meaning_of(Operation operation);
+bool adds_entries(Operation operation);
+bool changes_entries(Operation operation);
 /// The operation can show callers that an entry is there.
 bool shows_entries(Operation operation);
 

@@ -23,6 +23,7 @@ struct Entries {
   std::optional<syntax::FieldOf> value{};
   /// Further fields of a node that flow into a result. Each must follow from the invariant, or the nodes are not plainly the entries.
   std::set<syntax::FieldOf> derived{};
+  std::string shown{};                       // for a sentence: "key with value"
   bool is_value_compared_with_null = false;  // by some method of the class
 };
 
@@ -38,10 +39,12 @@ struct Answer {
   enum class Kind : std::uint8_t { proved, open, not_covered };
   Kind kind = Kind::open;
   Operation operation = Operation::none;
-  std::string sentence{};  // the statement, which begins with "it", or the reason that there is none
+  std::string
+      sentence{};  // the statement, which begins with "it", or the reason that there is none
   /// The statement is the expected one under any of these. There are none if it leaves no choice.
   std::vector<Conventions> conventions{};
   bool needs_bound = false;  // on the size, as the proof of the invariant may
+  bool is_of_tree = false;
 };
 
 }  // namespace heapsum::contents

@@ -83,7 +83,7 @@ struct KeptFacts {
   std::string
       other_input{};  // the throw is no refusal, since it occurs on this structure too, which is not empty
   bool needs_inner_fields = false;  // the failing run reads a field of an inner object
-  std::string implied{};  // the generated method, if the broken invariant is an implied one
+  std::string implied{};        // the generated method, if the broken invariant is an implied one
   bool is_law_by_name = false;  // the defect breaks a law, whose meaning only names suggest
 };
 

@@ -92,7 +92,7 @@ struct Premise {
   report::Verdict verdict = report::Verdict::inconclusive;
   report::Verdict gate = report::Verdict::inconclusive;  // without excused defects
   std::string sentence{};
-  bool is_of_depth = false;  // it concerns only a full stack, and not the invariant
+  bool is_of_depth = false;     // it concerns only a full stack, and not the invariant
   bool is_of_contents = false;  // it concerns neither the invariant nor failures
 
   /// It was searched within bounds, and the search has left nothing else open.

@@ -53,10 +53,24 @@ std::string_view meaning_of(Operation operation) {
   std::unreachable();
 }
 
+bool adds_entries(Operation operation) {
+  using enum Operation;
+  constexpr std::array kAdding{add,    push, enqueue, add_first,    add_last,
+                               add_at, put,  insert,  put_if_absent};
+  return std::ranges::contains(kAdding, operation);
+}
+
+bool changes_entries(Operation operation) {
+  using enum Operation;
+  constexpr std::array kOthers{set_at,      reverse,   poll,   pop,        dequeue,    remove_first,
+                               remove_last, remove_at, remove, remove_min, remove_max, clear};
+  return adds_entries(operation) || std::ranges::contains(kOthers, operation);
+}
+
 bool shows_entries(Operation operation) {
   using enum Operation;
-  constexpr std::array kShowing{contains, find,        get,          get_at,      index_of,
-                                poll,     pop,         dequeue,      remove_first, remove_last,
+  constexpr std::array kShowing{contains,  find,       get,       get_at,       index_of,
+                                poll,      pop,        dequeue,   remove_first, remove_last,
                                 remove_at, remove_min, remove_max};
   return std::ranges::contains(kShowing, operation);
 }

@@ -14,6 +14,7 @@
 #include <heapsum/projects/java_subject.hpp>
 #include <heapsum/verdict/findings.hpp>
 
+#include "contents/claims.hpp"
 #include "grounds/audit.hpp"
 #include "grounds/functions.hpp"
 #include "grounds/grounds.hpp"
@@ -23,6 +24,7 @@
 #include "keeping/verdicts.hpp"
 #include "labels/idle_loops.hpp"
 #include "made.hpp"
+#include "passes.hpp"
 #include "schedule.hpp"
 #include "states/built_inputs.hpp"
 #include "states/built_states.hpp"
@@ -242,7 +244,7 @@ struct Run {
   std::vector<CheckedMethod> checked{};
   std::vector<report::FoundInvariants> invariants{};
   std::set<report::TrustedFact> trusted{};
-  std::vector<std::string> built_claims{};
+  std::vector<std::string> built_claims{}, contents_gaps{};
 
   void walk_first() { broken = by_calls.emplace(targets, settings, end, java.get()).walk_first(); }
   void search() {
@@ -257,6 +259,12 @@ struct Run {
   void check_lambdas() { trusted = judge_functions(supply, settings, start, checked); }
   void search_states() { add_built_states(supply, settings, end, java.get(), checked); }
   void search_kept_states() { built_claims = by_calls.value().add_states(checked); }
+  void prove_contents() {
+    if (!pass::kContents.runs()) return;
+    ContentsFindings found = add_contents(supply, settings, end, checked);
+    contents_gaps = std::move(found.gaps);
+    trusted.merge(found.trusted);
+  }
   void give_paths() {
     for (std::size_t at = 0; supply.list().is_project() && at < checked.size(); ++at)
       relocate(*supply.list().project, supply.outlines().methods[at], checked[at].table);
@@ -267,6 +275,8 @@ struct Run {
     CheckFindings f = audited(std::move(checked), settings, supply, targets, built);
     f.invariants = std::move(invariants);
     f.built_claims = std::move(built_claims);
+    f.contents_gaps = std::move(contents_gaps);
+    f.requires_contents = settings.requires_contents;
     add_grounds(f, supply, targets, settings, trusted, built);
     finish(f, targets, settings, begin);
     return f;
@@ -299,6 +309,7 @@ constexpr auto kRunSteps = std::to_array<Step>({
     {&Run::check_lambdas, Step::For::java},
     {&Run::search_states, Step::For::java},
     {&Run::search_kept_states, Step::For::java_with_keeps},
+    {&Run::prove_contents, Step::For::all},
     {&Run::give_paths, Step::For::java},
     {&Run::check_built, Step::For::built_inputs},
 });

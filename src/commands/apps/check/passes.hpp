@@ -49,5 +49,7 @@ inline constexpr task::Pass kScanOfSuspects{"check:scan-of-suspects"};
 inline constexpr task::Pass kStates{"check:states"};
 /// With --keeps, searches the states of a class that is inconclusive, or that breaks without known calls.
 inline constexpr task::Pass kKeptStates{"check:kept-states"};
+/// With --keeps, proves what the methods of a container do to its entries.
+inline constexpr task::Pass kContents{"check:contents"};
 
 }  // namespace heapsum::check::pass

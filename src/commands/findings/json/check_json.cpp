@@ -111,6 +111,17 @@ json json_of(const Extent& extent) {
   return result;
 }
 
+json json_of(const ContentsClaim& claim) {
+  json result = {{"holds", word(claim.kind)}};
+  if (!claim.meaning.empty()) {
+    result["meaning"] = claim.meaning;
+    result["meaning_from"] = claim.is_of_interface ? "interface" : "name";
+  }
+  if (!claim.sentence.empty())
+    result[claim.kind == ContentsClaim::Kind::proved ? "statement" : "reason"] = claim.sentence;
+  return result;
+}
+
 json json_of(const MethodCheck& m) {
   json result = {{"entry", m.entry},
                  {"verdict", word(m.verdict)},
@@ -124,6 +135,7 @@ json json_of(const MethodCheck& m) {
   if (m.extents)
     result["extents"] = {{"invariant", json_of(m.extents->invariant)},
                          {"failures", json_of(m.extents->failures)}};
+  if (m.contents) result["contents"] = json_of(*m.contents);
   if (m.proof) result["proof"] = json_of(*m.proof);
   if (m.states) result["state_search"] = to_json(*m.states);
   if (m.lists_unreached())
@@ -153,6 +165,7 @@ void write_json(const CheckFindings& f, std::ostream& out) {
   for (const FoundInvariants& i : f.invariants) all["invariants"].push_back(json_of(i));
   for (const MethodCheck& m : f.methods) all["methods"].push_back(json_of(m));
   if (!f.built_claims.empty()) all["built_states"] = f.built_claims;
+  if (!f.contents_gaps.empty()) all["contents_gaps"] = f.contents_gaps;
   for (const Property& p : f.properties)
     all["properties"].push_back(
         {{"kind", p.kind == OutcomeKind::cut ? "endless loop" : word(p.kind)},

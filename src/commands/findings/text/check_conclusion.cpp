@@ -11,6 +11,7 @@
 
 #include <heapsum/report/text/text_layout.hpp>
 #include "built_text.hpp"
+#include "contents_text.hpp"
 #include "extents_text.hpp"
 #include "grounds/grounds.hpp"
 #include "kept_text.hpp"
@@ -41,6 +42,7 @@ class CheckConclusion {
       hint();
     }
     for (const std::string& cut : f_.time_limits) say("", "note: {}", cut);
+    all_.append_range(summary_of_contents(f_));
     // A method with a known bug is not safe, although the exit code is 0.
     const bool only_passes =
         f_.verdict == Verdict::violation && f_.gate() <= Verdict::within_bounds;
@@ -199,6 +201,7 @@ class CheckConclusion {
     if (m.proof && m.verdict == Verdict::inconclusive && !(m.induction && m.induction->is_any_size))
       not_proved(*m.proof);
     if (const std::string text = covered_inputs(m); !text.empty()) item('+', text);
+    if (m.contents) all_.append_range(lines_of(*m.contents));
     if (m.lists_unreached()) unreached(m.unreached);
   }
 

@@ -59,7 +59,7 @@ constexpr auto kUsualOptions = std::to_array<OptionList>({
 constexpr auto kTopics = std::to_array<OptionList>({
     {"Program and assumptions",
      "--entry --class --class-path --jdk --encoding --assume-method --assume-tree --invariant "
-     "--keeps "
+     "--keeps --contents "
      "--find-invariants "
      "--region --no-symbolic-null --no-symbolic-alias --unknown --implementation --raw-library "
      "--elements --inputs --heap --include --exclude --class-path-file"},

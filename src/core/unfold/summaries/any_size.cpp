@@ -4,48 +4,13 @@
 #include <algorithm>
 #include <ranges>
 
-#include <fmt/format.h>
-
 #include "summaries/invariant/balance.hpp"
 #include "summaries/invariant/induction.hpp"
-#include "summaries/learn/learner.hpp"
-#include "summaries/prefix.hpp"
+#include "summaries/solving.hpp"
 
 namespace heapsum::unfold {
 namespace trees {
 namespace {
-
-/// Each clause holds under the lemmas. The verdict rests on this, and not on the learner.
-bool is_solved(Subject& subject, const std::vector<Clause>& clauses, const Predicates& predicates,
-               const Solution& solution) {
-  const Logic& logic = subject.logic;
-  const auto meaning = [&](const Use& use) {
-    return use.predicate < solution.size()
-               ? logic.all(instances(solution[use.predicate], predicates[use.predicate], use))
-               : logic.yes;
-  };
-  Prefix told(subject.facts);
-  return std::ranges::all_of(clauses, [&](const Clause& clause) {
-    Exprs given;
-    for (const Use& use : clause.uses) given.push_back(meaning(use));
-    given.insert(given.end(), clause.facts.begin(), clause.facts.end());
-    told.become(given);
-    Exprs claims{clause.head ? logic.implies(clause.assumed, meaning(*clause.head)) : logic.yes};
-    for (const Clause::Obligation& obligation : clause.obligations)
-      claims.push_back(logic.negated(obligation.fails));
-    return subject.proves(logic.all(claims));
-  });
-}
-
-/// The clauses of the method with one kind of arithmetic.
-struct Attempt {
-  Attempt(const Measures& m, Outline known, Overflow kind)
-      : overflow(kind), outline(std::move(known)), system(clauses_of_method(m, outline, kind)) {}
-
-  Overflow overflow;
-  Outline outline;
-  System system;
-};
 
 /// The same lemmas may do without the bound on nodes.
 bool holds_without_bound(const Measures& unbounded, const Attempt& solved,
@@ -54,9 +19,9 @@ bool holds_without_bound(const Measures& unbounded, const Attempt& solved,
     return a.outline.predicates.empty() ? Exprs{} : values_of(a.outline.predicates[0].places);
   };
   try {
-    const Attempt again(unbounded, solved.outline, solved.overflow);
+    const Attempt again(unbounded, solved.outline, solved.overflow, nullptr);
     return std::ranges::equal(formals(solved), formals(again), is) &&
-           is_solved(unbounded.subject, again.system.clauses, again.outline.predicates, solution);
+           is_solved(unbounded.subject, again, solution);
   } catch (const Unproved&) {
     return false;
   }
@@ -81,81 +46,27 @@ std::vector<TreeProof::Summary> summaries_of(Subject& subject, const Predicates&
   return all;
 }
 
-/// Each use of a narrowed variable is an obligation, so a wrong guess only loses the proof.
-const Dimensions& with_narrowed_keys(Subject& subject, const Dimensions& dimensions) {
-  Plan& plan = subject.task.plan;
-  if (!plan.keys) return dimensions;
-  const auto narrow = [&](syntax::Type& type, const Slot& slot) {
-    for (const syntax::FieldOf& key : plan.keys->fields)
-      if (type.kind == syntax::Type::Kind::object &&
-          syntax::is_subclass(subject.program, plan.keys->of, type.of) &&
-          dimensions.of(slot) == dimensions.of(slot_of_field(id_of(subject.logic.field(key)))))
-        type.of = plan.keys->of;
-  };
-  for (Recursion& r : plan.recursions | std::views::drop(subject.passes)) {
-    for (Variable& v : r.parameters) narrow(v.type, slot_of(r.method, v.slot));
-    if (!r.loop) narrow(r.results[0], slot_of_result(r.method));
-  }
-  return dimensions;
+TreeProof::Depth depth_of(const Measures& bounded, const System& system) {
+  using enum TreeProof::Depth;
+  const syntax::Program& program = bounded.subject.program;
+  if (!system.has_recursion || (!program.is_from_class_files() && !program.stack)) return none;
+  return system.descends && is_balanced(bounded) ? shallow : deep;
 }
 
-class Prover {
- public:
-  explicit Prover(Subject& subject)
-      : subject_(subject),
-        dimensions_(subject),
-        invariant_(measured(subject, with_narrowed_keys(subject, dimensions_))),
-        bounded_(with_bound(invariant_.measures)) {}
-
-  TreeProof proof() {
-    std::vector<Language> stages{{2, false}, {2, true}, {3, true}};
-    // A test that spares some nodes, such as the root, costs each lemma about it one more atom.
-    if (!bounded_.other_tests.empty()) stages.insert(stages.begin() + 1, {3, false});
-    const Attempt exact(bounded_, {}, Overflow::excluded);
-    std::optional<Attempt> wrapping;
-    for (const Language& language : stages) {
-      auto found = proof_by(exact, language);
-      if (!found && found.error().what == kOverflow)
-        found = proof_by(
-            wrapping ? *wrapping : wrapping.emplace(bounded_, exact.outline, Overflow::wraps),
-            language);
-      if (found) return std::move(found).value();
-      if (&language == &stages.back())
-        throw Unproved{Unproved::Kind::open, found.error().what, found.error().where};
-    }
-    HS_CHECK(false);
-  }
-
- private:
-  Result<TreeProof, Clause::Obligation> proof_by(const Attempt& attempt, Language language) {
-    const Predicates& predicates = attempt.outline.predicates;
-    const AtomFinder finder(bounded_, dimensions_, attempt.system.holes);
-    std::vector<Atoms> atoms;
-    for (const Predicate& predicate : predicates) atoms.push_back(finder.of(predicate, language));
-    const auto solution =
-        learned(subject_, attempt.system.clauses, predicates, atoms, language.width);
-    if (!solution) return Failure{solution.error()};
-    if (!is_solved(subject_, attempt.system.clauses, predicates, solution.value()))
-      throw Unproved{Unproved::Kind::limit, "the solver did not confirm the summaries"};
-    // The bound may have made a test of the invariant needless.
-    const bool needs_bound = bounded_.tests.size() < invariant_.measures.tests.size() ||
-                             !holds_without_bound(invariant_.measures, attempt, solution.value());
-    return TreeProof{summaries_of(subject_, predicates, atoms, solution.value()), needs_bound,
-                     depth_of(attempt.system), invariant_.errors};
-  }
-
-  [[nodiscard]] TreeProof::Depth depth_of(const System& system) const {
-    using enum TreeProof::Depth;
-    const syntax::Program& program = subject_.program;
-    if (!system.has_recursion || (!program.is_from_class_files() && !program.stack)) return none;
-    return system.descends && is_balanced(bounded_) ? shallow : deep;
-  }
-
-  Subject& subject_;
-  const Dimensions dimensions_;
-  const Measured invariant_;
-  const Measures bounded_;
-};
+TreeProof proof_of(Subject& subject) {
+  const Dimensions dimensions(subject);
+  narrow_keys(subject, dimensions);
+  const Measured invariant = measured(subject, dimensions);
+  const Measures bounded = with_bound(invariant.measures);
+  const auto [attempt, atoms, solution] = solved(bounded, dimensions, nullptr);
+  const Predicates& predicates = attempt->outline.predicates;
+  require_solved(subject, *attempt, solution);
+  // The bound may have made a test of the invariant needless.
+  const bool needs_bound = bounded.tests.size() < invariant.measures.tests.size() ||
+                           !holds_without_bound(invariant.measures, *attempt, solution);
+  return {summaries_of(subject, predicates, atoms, solution), needs_bound,
+          depth_of(bounded, attempt->system), invariant.errors};
+}
 
 }  // namespace
 }  // namespace trees
@@ -174,7 +85,7 @@ TreeProof proof_by_cases(TreeTask task, const Limits& limits, Costs& costs) {
     for (const std::size_t slot : task.null_arguments)
       cases.push_back(subject.logic.same(subject.arguments[slot], subject.logic.null));
     subject.facts.add(subject.logic.same(subject.logic.any(cases), subject.logic.truth(has_null)));
-    return trees::Prover(subject).proof();
+    return trees::proof_of(subject);
   };
   TreeProof found = proof(false);
   if (task.null_arguments.empty()) return found;
@@ -204,16 +115,7 @@ bool admits_only_trees(const syntax::Program& program, const Plan& plan, const N
 
 Result<TreeProof, Unproved> prove_for_any_size(TreeTask task, const Limits& limits, Costs& costs) {
   const Names names = task.names;
-  try {
-    return proof_by_cases(std::move(task), limits, costs);
-  } catch (Unproved& why) {
-    return Failure{std::move(why)};
-  } catch (const Misfit& misfit) {
-    return Failure{
-        Unproved{Unproved::Kind::misfit, sentence_of(misfit, names.method), misfit.where}};
-  } catch (const z3::exception&) {
-    return Failure{Unproved{Unproved::Kind::limit, "it reached its limit"}};
-  }
+  return trees::attempted(names, [&] { return proof_by_cases(std::move(task), limits, costs); });
 }
 
 }  // namespace heapsum::unfold

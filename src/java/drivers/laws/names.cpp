@@ -2,7 +2,6 @@
 #include "names.hpp"
 
 #include <algorithm>
-#include <array>
 #include <set>
 #include <span>
 
@@ -19,93 +18,6 @@ namespace {
 
 using enum Effect;
 
-// The table of names. Case does not matter.
-constexpr auto kOfListOrSet = std::to_array<Meaning>({
-    {"add",
-     "add insert push put addElement addItem addValue addNode insertElement insertItem "
-     "insertValue insertNode insertKey",
-     "E", '*', inserts},
-    {"offer", "offer enqueue", "E", '*', inserts},
-    {"addFirst",
-     "addFirst addFront addHead addToFront addToHead addToStart addAtHead addAtFront "
-     "addAtStart addAtBeginning insertFirst insertFront insertHead insertAtHead "
-     "insertAtFront insertAtFirst insertAtStart insertAtBeginning offerFirst pushFront "
-     "pushFirst pushHead pushLeft prepend",
-     "E", '*', inserts},
-    {"addLast",
-     "addLast addBack addRear addTail addEnd addToBack addToRear addToTail addToEnd "
-     "addAtTail addAtEnd insertLast insertBack insertRear insertTail insertEnd "
-     "insertAtTail insertAtBack insertAtLast insertAtEnd offerLast pushBack pushLast "
-     "pushTail pushRight append",
-     "E", '*', inserts},
-    {"addAt",
-     "add insert addAt insertAt addAtIndex insertAtIndex addAtPosition insertAtPosition "
-     "insertNth insertElementAt",
-     "IE", '*', inserts},
-    {"addAt",
-     "add insert addAt insertAt addAtIndex insertAtIndex addAtPosition insertAtPosition "
-     "insertNth insertElementAt",
-     "EI", '*', inserts},
-    {"setAt", "set setAt replace update setElementAt", "IE", '*', reorders},
-    {"reverse", "reverse", "", '-', reorders},
-    {"poll", "pop poll dequeue remove delete extract", "", '*', removes},
-    {"removeFirst",
-     "removeFirst removeFront removeHead removeFromFront removeFromHead deleteFirst "
-     "deleteFront deleteHead deleteAtHead pollFirst popFirst popFront popHead popLeft pullFirst "
-     "takeFirst",
-     "", '*', removes},
-    {"removeLast",
-     "removeLast removeBack removeRear removeTail removeEnd removeFromBack "
-     "removeFromTail removeFromEnd deleteLast deleteBack deleteRear deleteTail "
-     "deleteEnd deleteAtTail deleteAtEnd pollLast popLast popBack popTail popRight pullLast "
-     "takeLast",
-     "", '*', removes},
-    {"removeAt",
-     "remove delete removeAt deleteAt removeIndex removeAtIndex deleteAtIndex "
-     "removeByIndex deleteByIndex removeAtPosition deleteAtPosition deleteNth "
-     "removeElementAt",
-     "I", '*', removes},
-    {"remove",
-     "remove delete erase removeElement removeItem removeValue removeByValue removeKey "
-     "deleteElement deleteItem deleteValue deleteByValue deleteKey",
-     "E", '*', removes},
-    {"peek", "peek top element", "", 'E', shows_elements},
-    {"getFirst", "getFirst getFront first front peekFirst peekFront firstElement", "", 'E',
-     shows_elements},
-    {"getLast", "getLast getBack getRear last back rear peekLast peekBack peekRear lastElement", "",
-     'E', shows_elements},
-    {"getAt", "get getAt elementAt getElement getNth", "I", 'E', shows_elements},
-    {"contains", "contains has exists includes member isMember search find lookup", "E", 'Z',
-     shows_elements},
-    {"find", "find search lookup get", "E", 'E', shows_elements},
-    {"indexOf", "indexOf", "E", 'N', shows_elements},
-    {"lastIndexOf", "lastIndexOf", "E", 'N', shows_elements},
-    {"toArray", "iterator toArray toList inOrder inOrderTraversal", "", 'C', shows_elements},
-});
-
-constexpr auto kOfMap = std::to_array<Meaning>({
-    {"put", "put insert add set", "EV", '*', inserts},
-    {"removeKey", "remove delete erase removeKey deleteKey", "E", '*', removes},
-    {"get", "get getValue find search lookup", "E", 'V', shows_elements},
-    {"contains", "containsKey hasKey contains has exists", "E", 'Z', shows_elements},
-    {"containsValue", "containsValue hasValue", "V", 'Z', shows_elements},
-    {"toArray", "keys keySet getKeys", "", 'C', shows_elements},
-    {"values", "values getValues", "", 'C', shows_elements},
-});
-
-constexpr auto kOfBoth = std::to_array<Meaning>({
-    {"clear", "clear makeEmpty removeAll", "", '*', removes},
-    {"removeMin", "removeMin deleteMin delMin extractMin pollMin popMin", "", '*', removes},
-    {"removeMax", "removeMax deleteMax delMax extractMax pollMax popMax", "", '*', removes},
-    {"min", "min minimum findMin getMin peekMin minKey firstKey", "", 'E', shows_elements},
-    {"max", "max maximum findMax getMax peekMax maxKey lastKey", "", 'E', shows_elements},
-    {"floor", "floor floorKey", "E", 'E', shows_elements},
-    {"ceiling", "ceiling ceilingKey", "E", 'E', shows_elements},
-    {"size", "size getSize length getLength count getCount", "", 'N', counts},
-    {"isEmpty", "isEmpty empty", "", 'Z', counts},
-    {"isFull", "isFull full", "", 'Z', counts},
-});
-
 // Words in the name of a class.
 constexpr std::string_view kInexactWords =
                                "Bloom Filter Sketch Random Weak Soft Identity Expir Multi",
@@ -113,22 +25,6 @@ constexpr std::string_view kInexactWords =
                            kUnorderedWords = "Bag Set Hash Pool", kHeapWords = "Heap Priority PQ",
                            kTreeWords = "Tree BST",
                            kMapWords = "Map Table Dict Hash Search BST AVL";
-
-bool any_word(std::string_view words, const auto& fits) {
-  for (std::size_t at = 0; at < words.size();) {
-    const std::size_t end = std::min(words.find(' ', at), words.size());
-    if (fits(words.substr(at, end - at))) return true;
-    at = end + 1;
-  }
-  return false;
-}
-
-bool is_name_of(const Meaning& row, std::string_view method) {
-  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
-  return any_word(row.names, [&](std::string_view name) {
-    return std::ranges::equal(name, method, {}, lower, lower);
-  });
-}
 
 bool is_int(const ValueType& type) { return type.descriptor() == "I"; }
 
@@ -176,8 +72,8 @@ class Matcher {
   std::optional<Container> container() && {
     if (has_contracts_ || is_named(kInexactWords) || !find_types()) return {};
     for (NamedMethod one : open_) {
-      add_meanings(one, found_.value ? std::span<const Meaning>(kOfMap) : kOfListOrSet);
-      add_meanings(one, kOfBoth);
+      add_meanings(one, found_.value ? meanings_of_map() : meanings_of_list_or_set());
+      add_meanings(one, meanings_of_both());
       drop_positions(one.meanings);
       if (!one.meanings.empty()) found_.methods.push_back(std::move(one));
     }
@@ -235,10 +131,10 @@ class Matcher {
 
   /// A class that inserts values of several types, such as a builder of strings, is not a container.
   bool find_types() {
-    auto all = insertions(kOfListOrSet, "E");
-    if (all.empty()) all = insertions(kOfMap, "EV");
+    auto all = insertions(meanings_of_list_or_set(), "E");
+    if (all.empty()) all = insertions(meanings_of_map(), "EV");
     if (all.empty())
-      for (const auto& types : insertions(kOfListOrSet, "IE"))
+      for (const auto& types : insertions(meanings_of_list_or_set(), "IE"))
         if (is_int(types[0]) && (is_named(kListWords) || !types[1].is_primitive))
           all.push_back({types[1]});
     if (all.empty()) return false;

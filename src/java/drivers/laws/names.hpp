@@ -4,25 +4,13 @@
 
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
+
+#include <heapsum/drivers/meanings.hpp>
 
 #include "value_type.hpp"
 
 namespace heapsum::drivers {
-
-enum class Effect : std::uint8_t { inserts, removes, reorders, shows_elements, counts };
-
-/// A row of the table of names.
-struct Meaning {
-  std::string_view word;   // as ContainerConvention.java knows it
-  std::string_view names;  // of the methods, between spaces
-  /// E is an element or key, V a value, and I an index.
-  std::string_view parameters;
-  /// E or V; Z is a boolean, N a number, C an array, iterator or collection, - nothing, and * anything.
-  char result;
-  Effect effect;
-};
 
 struct NamedMethod {
   const classfile::ClassFile* owner;

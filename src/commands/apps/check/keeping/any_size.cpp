@@ -106,10 +106,7 @@ void prove_by_positions(const task::Task& task, const unfold::TreeTask& known, K
   const ProofWork work = work_of_positions(task);
   const prover::SizeProof proof = prover::prove_by_positions(subject, work.limits());
   std::set<report::TrustedFact> trusted;
-  if (proof.needs_bound)
-    trusted.insert(
-        {"bounded-sizes", fmt::format("no list or array ever holds more than 2^{} elements",
-                                      prover::kBitsOfElements)});
+  if (proof.needs_bound) trusted.insert(bound_on_sizes());
   // A recursion that is no loop is the matter of the proof on trees, and so is the reason.
   if (into.any_size && proof.open && proof.open->what == OpenOfSize::What::unsupported) return;
   verdict::Proved& evidence =
@@ -133,6 +130,11 @@ void prove_by_positions(const task::Task& task, const unfold::TreeTask& known, K
 }
 
 }  // namespace
+
+report::TrustedFact bound_on_sizes() {
+  return {"bounded-sizes", fmt::format("no list or array ever holds more than 2^{} elements",
+                                       prover::kBitsOfElements)};
+}
 
 void prove_for_every_size(const task::Task& task, const verdict::Table& searched, KeptBy kept,
                           BeyondBounds& into) {

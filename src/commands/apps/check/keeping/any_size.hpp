@@ -17,4 +17,6 @@ void prove_for_every_size(const task::Task& task, const verdict::Table& searched
 /// The throw is never reached on an input that the program assumes, whatever its size.
 bool is_never_reached(const task::Task& task, const syntax::Roles& roles, syntax::ExprId at);
 
+report::TrustedFact bound_on_sizes();
+
 }  // namespace heapsum::check

@@ -35,20 +35,6 @@ bool walks_links(const syntax::Program& program) {
   });
 }
 
-Result<unfold::TreeProof, unfold::Unproved> attempted(const task::Task& task,
-                                                      unfold::TreeTask subject) {
-  const syntax::Program& program = task.program();
-  const task::Work most =
-      std::min(task.settings.budget.max_work.value_or(~task::Work{0}),
-               syntax::keeps_invariants(program) ? kWorkOnTrees : kWorkOnTreesUnasked);
-  constexpr unsigned kEffortOfQuery = 10'000;
-  unfold::Costs costs;
-  unfold::Limits limits{.of_solver = {kEffortOfQuery, task.settings.budget.until(task.deadline)},
-                        .is_out_of_work = [&] { return costs.work > most; }};
-  limits.of_solver.budget.account = nullptr;
-  return unfold::prove_for_any_size(std::move(subject), limits, costs);
-}
-
 /// A method that is generated for a clause has no name in the source.
 unfold::Names names_as_written(const programs::Target& target, const report::FrontEnd& source) {
   unfold::Names names = task::names_of(source);
@@ -76,9 +62,7 @@ report::Induction described(const unfold::TreeProof& proof, const programs::Targ
     else
       shown.recursions.push_back({source.method_name(summary.method), summary.before,
                                   "each call gets fewer nodes", summary.after});
-  if (proof.needs_bound)
-    shown.trusted.insert({"bounded-trees", fmt::format("no tree ever has more than 2^{} nodes",
-                                                       unfold::kBitsOfNodes)});
+  if (proof.needs_bound) shown.trusted.insert(bound_on_trees());
   if (!program.is_from_class_files() && !program.stack) return shown;
   shown.is_depth_open = proof.depth == unfold::TreeProof::Depth::deep;
   if (proof.depth == unfold::TreeProof::Depth::shallow)
@@ -98,6 +82,22 @@ void add_passes(const unfold::Plan& plan, const report::FrontEnd& source,
 }
 
 }  // namespace
+
+report::TrustedFact bound_on_trees() {
+  return {"bounded-trees",
+          fmt::format("no tree ever has more than 2^{} nodes", unfold::kBitsOfNodes)};
+}
+
+unfold::Limits limits_on_trees(const task::Task& task, const unfold::Costs& costs) {
+  const task::Work most =
+      std::min(task.settings.budget.max_work.value_or(~task::Work{0}),
+               syntax::keeps_invariants(task.program()) ? kWorkOnTrees : kWorkOnTreesUnasked);
+  constexpr unsigned kEffortOfQuery = 10'000;
+  unfold::Limits limits{.of_solver = {kEffortOfQuery, task.settings.budget.until(task.deadline)},
+                        .is_out_of_work = [&costs, most] { return costs.work > most; }};
+  limits.of_solver.budget.account = nullptr;
+  return limits;
+}
 
 std::optional<unfold::TreeTask> with_known_failures(const syntax::Program& program,
                                                     const verdict::Table& searched) {
@@ -186,7 +186,8 @@ std::optional<verdict::Proved> proof_on_trees(const task::Task& task,
                                       source->method_name(plan.value().other_passes[0]))}};
   subject->plan = plan.value();
   subject->names = names_as_written(task.target, *source);
-  const auto proof = attempted(task, *subject);
+  unfold::Costs costs;
+  const auto proof = unfold::prove_for_any_size(*subject, limits_on_trees(task, costs), costs);
   verdict::Proved evidence{.by = verdict::Proved::By::any_size, .has_given_up = !proof};
   if (const Budget budget = task.settings.budget.until(task.deadline);
       !proof && budget.is_expired()) {

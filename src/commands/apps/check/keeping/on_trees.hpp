@@ -12,6 +12,10 @@
 
 namespace heapsum::check {
 
+report::TrustedFact bound_on_trees();
+/// The costs must outlive them.
+unfold::Limits limits_on_trees(const task::Task& task, const unfold::Costs& costs);
+
 /// Returns the task with the refusals that have counterexamples, or nothing if some other failure has one.
 std::optional<unfold::TreeTask> with_known_failures(const syntax::Program& program,
                                                     const verdict::Table& searched);

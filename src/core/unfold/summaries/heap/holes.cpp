@@ -2,18 +2,30 @@
 #include "summaries/heap/holes.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 namespace heapsum::unfold::trees {
+namespace {
+
+Exprs bounds_and_sums(const Context& c) {
+  Exprs all{c.low, c.high};
+  all.append_range(c.sums);
+  return all;
+}
+
+}  // namespace
 
 Exprs Context::values() const {
   Exprs all{up, low, high, nodes, depth};
   all.insert(all.end(), expected.begin(), expected.end());
+  all.append_range(sums);
   return all;
 }
 
-Context Context::of(const Exprs& values) {
+Context Context::of(const Exprs& values, const Measures& m) {
   auto next = values.begin();
-  return {*next++, *next++, *next++, *next++, *next++, {next, values.end()}};
+  const auto sums = values.end() - std::ssize(m.sums);
+  return {*next++, *next++, *next++, *next++, *next++, {next, sums}, {sums, values.end()}};
 }
 
 Holes::Holes(const Measures& m) : m_(m), logic_(m.logic) {
@@ -21,6 +33,7 @@ Holes::Holes(const Measures& m) : m_(m), logic_(m.logic) {
   find_tests();
   find_interface();
   prove_filling();
+  if (!m.sums.empty()) add_lemmas_of_sums();
 }
 
 /// A context knows how many nodes it has, so it need not expect a number of them. Tests of such a number are left to the end.
@@ -78,12 +91,14 @@ Context Holes::unknown(const Fresh& fresh) const {
   Context c{fresh(logic_.null), fresh(number), fresh(number),
             fresh(number),      fresh(number), m_.of_null};
   for (const std::size_t k : interface_) c.expected[k] = fresh(m_.own[k]);
+  for (const Measures::Sum& sum : m_.sums) c.sums.push_back(fresh(m_.own[sum.key]));
   return c;
 }
 
 Context Holes::empty(const Measure& expected) const {
   Context c{logic_.null,      logic_.number(0), logic_.number(0),
             logic_.number(0), logic_.number(0), expected};
+  c.sums = m_.sums_of(m_.of_null);
   if (!m_.order) return c;
   const Field* in_object = logic_.field_of(m_.order->rank);
   const bool is_long =
@@ -99,8 +114,12 @@ Context Holes::empty(const Measure& expected) const {
 Context Holes::below(const Context& outer, const Top& node, std::size_t link) const {
   Context c{node.fields[kSelf], outer.low,       outer.high,
             outer.nodes + 1,    outer.depth + 1, node.children[link]};
-  for (std::size_t other = 0; other < node.children.size(); ++other)
-    if (other != link) c.nodes = c.nodes + node.children[other][kCount];
+  c.sums = m_.added(outer.sums, m_.sums_of_root(node.fields));
+  for (std::size_t other = 0; other < node.children.size(); ++other) {
+    if (other == link) continue;
+    c.nodes = c.nodes + node.children[other][kCount];
+    c.sums = m_.added(c.sums, m_.sums_of(node.children[other]));
+  }
   if (!m_.order) return c;
   const Expr rank = *m_.rank_of(node.fields[m_.order->field]);
   const int gap = m_.order->is_strict ? 1 : 0;
@@ -122,7 +141,10 @@ Measure Holes::widest(const Context& c) const {
 }
 
 Expr Holes::is_typed(const Context& c) const {
-  return logic_.all({c.nodes >= 0, c.depth >= 0, logic_.printed != logic_.null});
+  Exprs facts{c.nodes >= 0, c.depth >= 0, logic_.printed != logic_.null};
+  for (const Expr& lemma : lemmas_)
+    facts.push_back(replaced(logic_, lemma, formals_, bounds_and_sums(c)));
+  return logic_.all(facts);
 }
 
 Expr Holes::has_interface(const Measure& tree, const Context& c) const {
@@ -150,7 +172,7 @@ Expr Holes::fits(const Measure& tree, const Context& c) const {
 
 Expr Holes::is_empty(const Context& c) const {
   Exprs parts{logic_.same(c.up, logic_.null), logic_.same(c.nodes, logic_.number(0)),
-              logic_.same(c.depth, logic_.number(0))};
+              logic_.same(c.depth, logic_.number(0)), m_.are_same(c.sums, m_.sums_of(m_.of_null))};
   for (const Expr& test : root_tests_)
     parts.push_back(m_.at(test, places(test, m_.own) ? widest(c) : c.expected));
   return logic_.all(parts);
@@ -163,6 +185,7 @@ Expr Holes::is_below(const Context& inner, const Context& outer, Top node, std::
       logic_.negated(m_.is_null(node.fields)), logic_.same(inner.up, wide.up),
       logic_.same(inner.nodes, wide.nodes),    logic_.same(inner.depth, wide.depth),
       has_parent(node.fields, outer.up),       has_interface(m_.folded(node).measure, outer)};
+  parts.push_back(m_.are_same(inner.sums, wide.sums));
   Rewriter as_expected = m_.at(node);
   node.children[link] = widest(inner);
   Rewriter at_widest = m_.at(node);
@@ -194,6 +217,31 @@ void Holes::prove_filling() const {
         logic_.both(is_below(inner, outer, node, link), fits(m_.below[link], inner)));
   if (!holds)
     refuse("a loop changes the tree, and the invariant's tests cannot be split at its cursor");
+}
+
+/// By induction on the context. In a search tree, none of its ranks would fit into the hole.
+void Holes::add_lemmas_of_sums() {
+  const Fresh fresh = [&](const Expr& like) { return logic_.fresh(like.get_sort()); };
+  const Context inner = unknown(fresh), outer = unknown(fresh);
+  formals_ = bounds_and_sums(outer);
+  Exprs general, ways{is_empty(inner)};
+  for (const Expr& guess : m_.guesses_on_sums)
+    general.push_back(replaced(logic_, guess, m_.sums_of(m_.own), outer.sums));
+  for (const auto& [sum, value] : std::views::zip(m_.sums, outer.sums))
+    general.push_back(logic_.implies(Measures::is_positive(value),
+                                     sum.rank < outer.low || outer.high < sum.rank));
+  for (std::size_t link = 0; link < m_.below.size(); ++link)
+    ways.push_back(is_below(inner, outer, m_.level(), link));
+  std::vector<Guess> guesses;
+  for (const Expr& lemma : general)
+    guesses.push_back({lemma, replaced(logic_, lemma, formals_, bounds_and_sums(inner)),
+                       logic_.either(ways[0], lemma)});
+  Facts& facts = m_.subject.facts;
+  const Scope scope(facts);
+  facts.add(
+      logic_.all({is_typed(outer), m_.is_typed(m_.own, Measures::Part::root), logic_.any(ways)}));
+  for (const Measure& child : m_.below) facts.add(m_.is_valid(child));
+  lemmas_ = inductive(m_.subject, std::move(guesses));
 }
 
 }  // namespace heapsum::unfold::trees

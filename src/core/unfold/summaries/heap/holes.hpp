@@ -15,9 +15,10 @@ struct Context {
   Expr low, high;     // of the ranks in the hole
   Expr nodes, depth;  // of the context
   Measure expected;   // only the keys of the interface count
+  Exprs sums{};       // of its nodes and their other subtrees
 
   [[nodiscard]] Exprs values() const;
-  static Context of(const Exprs& values);
+  static Context of(const Exprs& values, const Measures& m);
 };
 
 class Holes {
@@ -50,6 +51,7 @@ class Holes {
   void find_tests();
   void find_interface();
   void prove_filling() const;
+  void add_lemmas_of_sums();
   [[nodiscard]] bool is_placing(std::size_t key) const;
   /// Returns a tree that is not null, and that has the extreme ranks of the context.
   [[nodiscard]] Measure widest(const Context& c) const;
@@ -60,6 +62,7 @@ class Holes {
   Logic& logic_;
   Exprs tests_, root_tests_;
   std::vector<std::size_t> interface_, counters_;
+  Exprs formals_, lemmas_;  // of each context: its bounds and its sums
 };
 
 }  // namespace heapsum::unfold::trees

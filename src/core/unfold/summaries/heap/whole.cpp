@@ -104,8 +104,10 @@ void Whole::close() {
   forest_.lose(taken);
   forest_.forget(m_.subject.code.writes);
   Measure all = forest_.unknown_tree();
-  path_.assume(logic_.all({all[kSelf] == root_, holes.passes_root_tests(all),
-                           all[kCount] == context_->nodes + open.measure[kCount]}));
+  path_.assume(logic_.all(
+      {all[kSelf] == root_, holes.passes_root_tests(all),
+       all[kCount] == context_->nodes + open.measure[kCount],
+       m_.are_same(m_.sums_of(all), m_.added(context_->sums, m_.sums_of(open.measure)))}));
   all[kSelf] = root_;
   path_.define(logic_.negated(m_.is_null(all)));
   forest_.add_folded(all);

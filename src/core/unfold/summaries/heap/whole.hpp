@@ -20,7 +20,7 @@ class Whole {
 
   [[nodiscard]] const Expr& root() const { return root_; }
   void set_root(const Expr& node);
-  [[nodiscard]] const Expr& root_at_entry() const { return first_[kSelf]; }
+  [[nodiscard]] const Measure& at_entry() const { return first_; }
   [[nodiscard]] bool has_context() const { return context_.has_value(); }
 
   /// Returns the cell that the reference is, if the context can be unfolded to it, and else the reference.

@@ -33,6 +33,7 @@ Exprs guesses_of(Measures& m) {
   Exprs all{count >= 1}, numbers, flags;
   for (std::size_t k = 0; k < m.keys.size(); ++k) {
     const Key& key = m.keys[k];
+    if (key.is_carried) continue;
     if (key.kind == Key::Kind::result) all.push_back(m.subject.is_typed(m.own[k], key.type));
     if (key.is_of_root() && m.own[k].is_bool())
       flags.insert(flags.end(), {m.own[k], logic.negated(m.own[k])});
@@ -48,6 +49,8 @@ Exprs guesses_of(Measures& m) {
       for (const int difference : {0, 1, -1}) all.emplace_back(n == numbers[j] + difference);
   }
   if (m.order) std::ranges::copy(guesses_on_ranks(m), std::back_inserter(all));
+  all.append_range(m.guesses_on_sums);
+  all.append_range(m.other_guesses);
   for (const Expr& test : m.tests)
     if (const auto of_root = m.lifted(test, Measures::Paths::known)) all.push_back(*of_root);
   return all;

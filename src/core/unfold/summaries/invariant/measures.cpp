@@ -2,6 +2,7 @@
 #include "summaries/invariant/measures.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 namespace heapsum::unfold::trees {
 
@@ -125,6 +126,44 @@ Measure Measures::unknown(const Fresh& fresh, Part part) const {
     if (keys[k].is_of_root() || (part == Part::all && keys[k].kind != Key::Kind::passes))
       m[k] = fresh(own[k]);
   return m;
+}
+
+// UNFOLD trees/sum                                           ours
+//   from   a term s of the fields of one node
+//   to     a measure S, with S(null) = 0 and S(t) = s(t) + the S of each child
+//   also   a context has the S of its nodes and of their other subtrees, and the whole tree has that and the S of the hole
+void Measures::add_sum(const Expr& of_node, const Expr& rank) {
+  const std::size_t k = add({.kind = Key::Kind::sum, .is_carried = true},
+                            of_node.is_bool() ? logic.no : logic.number(0));
+  sums.push_back({k, of_node, rank});
+  definitions[k] = of_node;
+  for (const Measure& child : below) definitions[k] = added({definitions[k]}, {child[k]})[0];
+}
+
+Exprs Measures::sums_of(const Measure& tree) const {
+  Exprs all;
+  for (const Sum& sum : sums) all.push_back(tree[sum.key]);
+  return all;
+}
+
+Exprs Measures::sums_of_root(const Measure& fields) const {
+  Exprs all;
+  for (const Sum& sum : sums)
+    all.push_back(logic.choose(is_null(fields), of_null[sum.key], at(sum.of_node, fields)));
+  return all;
+}
+
+Exprs Measures::added(const Exprs& a, const Exprs& b) const {
+  Exprs all;
+  for (const auto& [x, y] : std::views::zip(a, b))
+    all.push_back(x.is_bool() ? logic.either(x, y) : Expr(x + y));
+  return all;
+}
+
+Expr Measures::are_same(const Exprs& a, const Exprs& b) const {
+  Exprs all;
+  for (const auto& [x, y] : std::views::zip(a, b)) all.push_back(logic.same(x, y));
+  return logic.all(all);
 }
 
 std::optional<Expr> Measures::rank_of(const Expr& value) const {

@@ -18,6 +18,7 @@ struct Key {
     least,     // of the ranks
     greatest,  //
     holds,     // some node has the rank that is sought
+    sum,       // see Measures::Sum
     result,    // of a pass
     passes     // a pass accepts the tree for its widest arguments
   };
@@ -27,6 +28,7 @@ struct Key {
   std::string name{};                // of any other kind
   Slot slot{};
   syntax::Type type{};
+  bool is_carried = false;  // the invariant does not depend on it, so its lemmas leave it out
 
   [[nodiscard]] bool is_of_root() const { return kind == Kind::path && links.empty(); }
 };
@@ -82,6 +84,23 @@ class Measures {
   /// Returns the number by which a key of a node, or a number that meets one, is ordered.
   [[nodiscard]] std::optional<Expr> rank_of(const Expr& value) const;
 
+  /// A measure to which each node adds a number, or a flag with `or`. No rotation changes it, and a context has a share of it.
+  struct Sum {
+    std::size_t key;
+    Expr of_node;  // about `own`
+    Expr rank;     // only the nodes of this rank add anything
+  };
+  void add_sum(const Expr& of_node, const Expr& rank);
+  /// These return a value for each sum.
+  [[nodiscard]] Exprs sums_of(const Measure& tree) const;
+  [[nodiscard]] Exprs sums_of_root(const Measure& fields) const;
+  [[nodiscard]] Exprs added(const Exprs& a, const Exprs& b) const;
+  [[nodiscard]] Expr are_same(const Exprs& a, const Exprs& b) const;
+  /// States that some node has added to the value of a sum.
+  [[nodiscard]] static Expr is_positive(const Expr& sum) {
+    return sum.is_bool() ? sum : Expr(sum >= 1);
+  }
+
   Subject& subject;
   Logic& logic;
   std::deque<Key> keys{};
@@ -102,6 +121,9 @@ class Measures {
     bool is_strict = false;  // no two nodes of a valid tree have the same rank
   };
   std::optional<Order> order{};
+  std::vector<Sum> sums{};
+  /// Lemmas to try. The first are about the sums of `own` alone, and may hold of a context too.
+  Exprs guesses_on_sums{}, other_guesses{};
   Exprs sought{};                       // a rank for each key of the kind `holds`
   std::optional<std::size_t> parent{};  // the key of a field that holds the parent in a valid tree
   bool is_bounded = false;              // the lemmas assume the bound on nodes

@@ -15,7 +15,7 @@ AtomFinder::AtomFinder(const Measures& m, const Dimensions& dimensions,
   subject.facts.add(m.is_valid(m.own));
   for (std::size_t k = kCount + 1; k < m.keys.size(); ++k) {
     const Expr& n = m.own[k];
-    if (!n.is_int()) continue;
+    if (!n.is_int() || m.keys[k].is_carried) continue;
     if (subject.proves(n == m.own[kCount])) counters_.insert(k);
     if (subject.proves(-1 <= n && n <= 2)) cases_[k] = {n <= -1, n <= 0, n <= 1};
     if (cases_.contains(k) || m.keys[k].field == nullptr || dimensions.is_computed(m.keys[k].slot))
@@ -94,6 +94,7 @@ class AtomFinder::Collection {
 
   void add_key(std::size_t k, const Measure& tree, const std::string& name, Where where) {
     const Key& key = m_.keys[k];
+    if (key.is_carried) return;
     const Expr value = named(tree[k], name_of(key, name));
     const bool is_ranked = is_rank(key.slot) || key.kind == Key::Kind::holds;
     if (k == kCount || key.kind == Key::Kind::passes || (where == Where::child && is_ranked) ||
@@ -158,20 +159,14 @@ class AtomFinder::Collection {
   void add(const Place& place) {
     if (place.kind == Place::Kind::scalar)
       return add_scalar(named(place.values[0], place.name), place.slot);
-    auto next = place.values.begin();
-    const auto measure = [&] { return Measure(next, std::next(next, std::ssize(m_.keys))); };
-    Top top{measure()};
+    const Top top = top_of(place, m_);
     if (place.kind == Place::Kind::node) {
       for (std::size_t k = 0; k < m_.keys.size(); ++k)
         if (m_.keys[k].is_of_root()) add_key(k, top.fields, place.name, Where::root);
       return;
     }
-    for (next += std::ssize(m_.keys); top.children.size() < m_.below.size();
-         next += std::ssize(m_.keys))
-      top.children.push_back(measure());
     add_top(top, place);
-    if (place.kind == Place::Kind::cursor)
-      add_context(Context::of({next, place.values.end()}), top, place.name);
+    if (place.kind == Place::Kind::cursor) add_context(context_of(place, m_), top, place.name);
   }
 
   /// A method that joins two trees returns the nodes of both.

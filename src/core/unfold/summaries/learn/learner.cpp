@@ -62,7 +62,15 @@ class Learner {
         guesses_(predicates.size()),
         states_(clauses.size()) {}
 
-  Result<Solution, Clause::Obligation> run() {
+  void guess_each_atom() {
+    for (std::size_t p = 0; p < predicates_.size(); ++p)
+      for (std::size_t atom = 0; atom < std::min(atoms_[p].all.size(), kMostAtoms); ++atom) {
+        guesses_[p].alive.push_back(lemmas_.size());
+        lemmas_.push_back({p, {{atom, true}}});
+      }
+  }
+
+  Result<Solution, Clause::Obligation> run(Lemmas wanted) {
     for (bool is_stable = false; !std::exchange(is_stable, true);)
       for (std::size_t c = 0; c < clauses_.size(); ++c) {
         if (open_claims(c).empty()) continue;
@@ -70,7 +78,7 @@ class Learner {
         if (const auto failed = settle(c)) return Failure{*failed};
         if (states_[c].dead && stands(*states_[c].dead)) bury_neighbours(c);
       }
-    return needed();
+    return solution_of(wanted == Lemmas::needed ? needed() : alive());
   }
 
  private:
@@ -243,7 +251,13 @@ class Learner {
     return std::nullopt;
   }
 
-  [[nodiscard]] Solution needed() const {
+  [[nodiscard]] std::set<Claim> alive() const {
+    std::set<Claim> all;
+    for (const Guess& guess : guesses_) all.insert_range(guess.alive);
+    return all;
+  }
+
+  [[nodiscard]] std::set<Claim> needed() const {
     std::set<Claim> found;
     for (std::vector<Claim> open{kNoFailure}; !open.empty();) {
       const Claim claim = open.back();
@@ -260,6 +274,10 @@ class Learner {
           if (found.insert(used).second) open.push_back(used);
       }
     }
+    return found;
+  }
+
+  [[nodiscard]] Solution solution_of(const std::set<Claim>& found) const {
     Solution solution(predicates_.size());
     for (const Claim claim : found) {
       const auto& [predicate, lemma, is_alive] = lemmas_[claim];
@@ -308,8 +326,16 @@ Exprs instances(const Exprs& formulas, const Predicate& predicate, const Use& us
 //   also   they count only after a separate function has checked each clause under them
 Result<Solution, Clause::Obligation> learned(Subject& subject, const std::vector<Clause>& clauses,
                                              const Predicates& predicates,
-                                             const std::vector<Atoms>& atoms, std::size_t width) {
-  return Learner(subject, clauses, predicates, atoms, width).run();
+                                             const std::vector<Atoms>& atoms, std::size_t width,
+                                             Lemmas wanted) {
+  return Learner(subject, clauses, predicates, atoms, width).run(wanted);
+}
+
+Solution surviving(Subject& subject, const std::vector<Clause>& clauses,
+                   const Predicates& predicates, const std::vector<Atoms>& atoms) {
+  Learner learner(subject, clauses, predicates, atoms, 0);
+  learner.guess_each_atom();
+  return learner.run(Lemmas::all).value();
 }
 
 }  // namespace heapsum::unfold::trees

@@ -13,10 +13,18 @@ namespace heapsum::unfold::trees {
 /// For each predicate, the lemmas that the proof uses, about its formals.
 using Solution = std::vector<Exprs>;
 
+/// All lemmas that hold may help a later proof.
+enum class Lemmas : std::uint8_t { needed, all };
+
 /// Fails with an obligation that no lemmas of this width were found to exclude.
 Result<Solution, Clause::Obligation> learned(Subject& subject, const std::vector<Clause>& clauses,
                                              const Predicates& predicates,
-                                             const std::vector<Atoms>& atoms, std::size_t width);
+                                             const std::vector<Atoms>& atoms, std::size_t width,
+                                             Lemmas wanted);
+
+/// Takes each atom for a lemma, and returns the greatest inductive set of them [houdini]. Requires: no clause has an obligation.
+Solution surviving(Subject& subject, const std::vector<Clause>& clauses,
+                   const Predicates& predicates, const std::vector<Atoms>& atoms);
 
 /// Returns the formulas for the arguments of a use.
 Exprs instances(const Exprs& formulas, const Predicate& predicate, const Use& use);

@@ -9,10 +9,11 @@ namespace heapsum::unfold::trees {
 
 using semantics::OutcomeKind;
 
-System clauses_of_method(const Measures& m, Outline& outline, Overflow overflow) {
+System clauses_of_method(const Measures& m, Outline& outline, Overflow overflow,
+                         const Claims* claims) {
   for (;;) {
     System system;
-    Activation::Shared shared{m, outline, system, overflow};
+    Activation::Shared shared{m, outline, system, overflow, claims};
     const auto has_cursor = [](const auto& one) { return one.second.cursor.has_value(); };
     if (std::ranges::any_of(outline.signatures, has_cursor)) system.holes.emplace(m);
     try {
@@ -64,17 +65,21 @@ Activation::Activation(Shared& shared, Path& path)
 
 void Activation::run_entry() {
   whole_.emplace(m_, shared_.system.holes, path_, forest_);
-  evaluated(logic_, hooks_, subject_.method, subject_.arguments);
+  if (shared_.claims != nullptr)
+    path_.define(m_.are_same(whole_->at_entry(), shared_.claims->at_entry));
+  const Expr result = evaluated(logic_, hooks_, subject_.method, subject_.arguments);
   path_.at.reset();
-  if (subject_.keeps) require_invariant("the invariant may not hold afterwards");
+  if (subject_.keeps)
+    claim_on_return(require_invariant("the invariant may not hold afterwards"), result);
 }
 
-void Activation::require_invariant(const std::string& what) {
+Measure Activation::require_invariant(const std::string& what) {
   const Forest::Tree tree = whole_->folded();
   Rewriter now(logic_);
   now.put(m_.own, tree.measure);
   for (std::size_t i = 0; i < own_.size(); ++i) now.put(subject_.own[i].at_entry, own_[i]);
   path_.require(logic_.both(tree.is_valid, now(logic_.all(m_.root_tests))), what);
+  return tree.measure;
 }
 
 /// `assert valid()` within the method is an obligation.
@@ -215,11 +220,13 @@ void Activation::fail(const Site& site, const Expr& guard) {
                                     : "the method may fail");
   if (!path_.decide(guard)) return;
   if (refusal->second == Refusal::on_empty_input)
-    path_.require(logic_.same(whole_->root_at_entry(), logic_.end),
+    path_.require(logic_.same(whole_->at_entry()[kSelf], logic_.end),
                   "the method may throw on a tree that is not empty");
-  if (subject_.keeps && whole_) require_invariant("the invariant may not hold after the throw");
+  if (subject_.keeps && whole_)
+    claim_unchanged(require_invariant("the invariant may not hold after the throw"));
   if (subject_.keeps && !whole_)
     path_.fail_if(logic_.truth(has_written_), "a recursion may throw after a write");
+  claim_on_throw();
   Path::end();
 }
 

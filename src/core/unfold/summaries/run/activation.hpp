@@ -19,6 +19,7 @@ class Activation final : public Effects {
     Outline& outline;
     System& system;
     Overflow overflow;
+    const Claims* claims;               // may be null
     std::vector<RecursionId> called{};  // the recursions whose bodies need clauses
   };
 
@@ -57,7 +58,13 @@ class Activation final : public Effects {
   Expr stored(const Expr& value, syntax::Type type);
   /// Returns the cell that a reference is, if it is one.
   Expr entered(const Expr& node);
-  void require_invariant(const std::string& what);
+  /// Returns the measure of the whole tree.
+  Measure require_invariant(const std::string& what);
+
+  // claims.cpp
+  void claim_on_return(const Measure& tree, const Expr& result);
+  void claim_unchanged(const Measure& tree);
+  void claim_on_throw();
 
   // signatures.cpp
   Signature& signature_of(RecursionId id);

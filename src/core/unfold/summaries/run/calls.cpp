@@ -88,7 +88,7 @@ Exprs Activation::call(RecursionId id, const Exprs& arguments) {
   const Recursion& r = recursions_[id];
   if (std::ranges::count(shared_.called, id) == 0) shared_.called.push_back(id);
   if (subject_.keeps && s.may_throw && whole_)
-    require_invariant("the invariant may not hold after a throw");
+    claim_unchanged(require_invariant("the invariant may not hold after a throw"));
   if (subject_.keeps && s.may_throw && !whole_)
     path_.fail_if(logic_.truth(has_written_), "a recursion may throw after a write");
   Exprs values = arguments;

@@ -53,6 +53,8 @@ struct Clause {
   std::vector<Obligation> obligations;
   Expr assumed;
   std::optional<Use> head;
+  /// The conditions under which claims fail here, each with its number. A solution need not exclude them.
+  std::vector<std::pair<std::size_t, Expr>> breaches{};
 };
 
 }  // namespace heapsum::unfold::trees

@@ -112,11 +112,18 @@ void Path::fail_if(const Expr& condition, std::string what) {
   if (!is(fails, logic_.no)) obligations_.push_back({fails, std::move(what), at});
 }
 
+void Path::claim(std::size_t number, const Expr& condition) {
+  const Expr fails = logic_.both(logic_.all(supposed_), known(logic_.negated(condition)));
+  if (!is(fails, logic_.no)) breaches_.emplace_back(number, fails);
+}
+
 /// An earlier path has the clauses that end among the repeated decisions.
 void Path::end_clause(std::optional<Use> head) {
-  if (decided_ >= repeated_ && (head || !obligations_.empty()))
-    all_.clauses.push_back({facts_, uses_, obligations_, logic_.all(supposed_), std::move(head)});
+  if (decided_ >= repeated_ && (head || !obligations_.empty() || !breaches_.empty()))
+    all_.clauses.push_back(
+        {facts_, uses_, obligations_, logic_.all(supposed_), std::move(head), breaches_});
   obligations_.clear();
+  breaches_.clear();
   for (const Expr& condition : std::exchange(supposed_, {})) define(condition);
 }
 

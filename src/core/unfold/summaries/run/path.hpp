@@ -35,6 +35,7 @@ class Path {
   void require(const Expr& condition, std::string what) {
     fail_if(logic_.negated(condition), std::move(what));
   }
+  void claim(std::size_t number, const Expr& condition);
   void show(Use head) { end_clause(std::move(head)); }
   [[noreturn]] static void end();
 
@@ -71,6 +72,7 @@ class Path {
   Exprs facts_, supposed_;
   std::vector<Use> uses_;
   std::vector<Clause::Obligation> obligations_;
+  std::vector<std::pair<std::size_t, Expr>> breaches_;
 };
 
 }  // namespace heapsum::unfold::trees

@@ -2,6 +2,7 @@
 // The signatures of the recursions and loops, and the places of their predicates.
 #include <algorithm>
 #include <numeric>
+#include <ranges>
 
 #include <heapsum/syntax/reach.hpp>
 
@@ -117,6 +118,20 @@ Place Activation::cursor_place(std::string name, const Zipper& zipper) {
   place.kind = Place::Kind::cursor;
   std::ranges::copy(zipper.context.values(), std::back_inserter(place.values));
   return place;
+}
+
+Top top_of(const Place& place, const Measures& m) {
+  const auto measures = place.values | std::views::chunk(std::ssize(m.keys));
+  Top top{Measure(std::from_range, measures[0])};
+  for (std::ptrdiff_t link = 0; place.kind != Place::Kind::node && link < std::ssize(m.below);
+       ++link)
+    top.children.emplace_back(std::from_range, measures[link + 1]);
+  return top;
+}
+
+Context context_of(const Place& place, const Measures& m) {
+  const std::ptrdiff_t of_top = std::ssize(m.keys) * (std::ssize(m.below) + 1);
+  return Context::of({place.values.begin() + of_top, place.values.end()}, m);
 }
 
 void Activation::add_own_places(const Signature& signature, Places& places,

@@ -41,6 +41,24 @@ struct System {
 enum class Overflow : std::uint8_t { excluded, wraps };
 inline constexpr const char* kOverflow = "a number may overflow";
 
-System clauses_of_method(const Measures& m, Outline& outline, Overflow overflow);
+/// Statements about one call, each of which may fail without harm to the others or to the invariant.
+struct Claims {
+  struct One {
+    Expr on_return;
+    Expr on_throw;  // about the entry alone; each throw must also leave the sums as they were
+  };
+  Measure at_entry;              // constants of the whole proof, like the arguments
+  Exprs sums_at_exit;            // formals, like the next
+  std::optional<Expr> result{};  // unset: no claim mentions it
+  std::vector<One> all{};
+};
+
+System clauses_of_method(const Measures& m, Outline& outline, Overflow overflow,
+                         const Claims* claims);
+
+/// Requires: the place is no scalar. That of a node gives no children.
+Top top_of(const Place& place, const Measures& m);
+/// Requires: the place is a cursor.
+Context context_of(const Place& place, const Measures& m);
 
 }  // namespace heapsum::unfold::trees

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "answers.hpp"
+
+#include <algorithm>
+
+#include <heapsum/syntax/keeping.hpp>
+#include <heapsum/task/folding.hpp>
+#include <heapsum/unfold/contents.hpp>
+
+#include "bounds/proof_work.hpp"
+#include "keeping/on_trees.hpp"
+
+namespace heapsum::check {
+
+namespace {
+
+using AnswerKind = contents::Answer::Kind;
+
+/// The field of the receiver that holds the sentinel of a tree. Only the plan of a method that assumes the invariant knows it.
+std::optional<DataField> sentinel_of(const ContainerClass& of) {
+  const auto method = std::ranges::find_if(of.members, [](const ClassMember& m) {
+    return !m.roles.empty() && m.roles[0].operation != contents::Operation::construct;
+  });
+  const auto target = method == of.members.end() ? nullptr : method->target();
+  if (!target || target->program.assumptions.empty()) return std::nullopt;
+  const auto plan = task::plan_of(*target);
+  return plan && plan.value().roles.end ? data_field(*target, *plan.value().roles.end)
+                                        : std::nullopt;
+}
+
+/// The constructor gives each field of the receiver that can hold a node only null, or the sentinel.
+bool links_no_node(const DataFlows& flows, const ContainerClass& of) {
+  const DataField& key = of.storage.value().key;
+  const auto stores_only = [&](const std::optional<DataField>& sentinel) {
+    const auto is_no_node = [&](const DataSource& s) {
+      return s.kind == DataSource::Kind::null ||
+             (s.kind == DataSource::Kind::field && s.field == sentinel);
+    };
+    return std::ranges::all_of(flows.stored, [&](const auto& one) {
+      const auto& [f, sources] = one;
+      return f.of != DataField::Of::receiver || f.family_of_type != key.family || f == sentinel ||
+             (!sources.empty() && std::ranges::all_of(sources, is_no_node));
+    });
+  };
+  return key.of == DataField::Of::other &&
+         (stores_only(std::nullopt) || stores_only(sentinel_of(of)));
+}
+
+contents::Answer contents_on_trees(const task::Task& task, const unfold::Plan& plan,
+                                   const contents::Question& question) {
+  const auto source = task.target.front_end();
+  unfold::Costs costs;
+  return unfold::prove_contents({task.program(), plan, {}, task::names_of(*source)}, question,
+                                limits_on_trees(task, costs), costs);
+}
+
+contents::Answer of_provers(const task::Task& task, const contents::Question& question) {
+  contents::Answer answer{AnswerKind::open, {}, "no proof takes this checker"};
+  if (task.program().assumptions.empty() || !question.entries.key) return answer;
+  const auto plan = task::plan_of(task.target);
+  return plan ? contents_on_trees(task, plan.value(), question) : answer;
+}
+
+}  // namespace
+
+contents::Answer answer_for(const ClassMember& member, const ContainerClass& of,
+                            const task::Settings& settings, task::Deadline end) {
+  const contents::Operation operation = member.roles.at(0).operation;
+  const auto open = [&](std::string why) {
+    return contents::Answer{AnswerKind::open, operation, std::move(why)};
+  };
+  if (operation == contents::Operation::construct && links_no_node(member.flows.value(), of))
+    return {AnswerKind::proved, operation, "it makes an empty object"};
+  const Budget budget = settings.budget.until(end);
+  const auto stopped = [&] {
+    return open(sentence_of(budget.is_cancelled() ? ProofLimit::interrupt : ProofLimit::timeout));
+  };
+  const auto lowered = budget.is_expired() ? nullptr : member.target();
+  if (!lowered) return budget.is_expired() ? stopped() : open("its code could not be read");
+  programs::Target target = *lowered;
+  const auto entries = entries_in(target, of.storage.value());
+  if (!entries) return open("the nodes have several classes");
+  if (!syntax::keeps_invariants(target.program)) return open("no invariant is about it");
+  const task::Task task{target, settings, {}, end};
+  contents::Answer answer = of_provers(task, {member.roles, *entries});
+  return answer.kind != AnswerKind::proved && budget.is_expired() ? stopped() : answer;
+}
+
+}  // namespace heapsum::check

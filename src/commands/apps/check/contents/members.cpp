@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "members.hpp"
+
+#include <algorithm>
+#include <map>
+#include <ranges>
+
+#include <heapsum/analysis/code.hpp>
+#include <heapsum/callers/api.hpp>
+#include <heapsum/classfile/hierarchy.hpp>
+#include <heapsum/syntax/keeping.hpp>
+
+namespace heapsum::check {
+
+namespace {
+
+using SharedTarget = std::shared_ptr<const programs::Target>;
+
+ValueSort value_sort_of(const classfile::FieldType& type) {
+  using enum classfile::TypeKind;
+  if (type.dimensions > 0) return ValueSort::array;
+  if (type.kind == reference) return ValueSort::object;
+  return type.kind == boolean ? ValueSort::flag
+         : type.kind == int_  ? ValueSort::integer
+                              : ValueSort::number;
+}
+
+ValueSort value_sort_of(const syntax::Program& program, syntax::Type type) {
+  using enum syntax::Type::Kind;
+  if (type.kind == object)
+    return syntax::is_array(program, type.of) ? ValueSort::array : ValueSort::object;
+  return type.kind == boolean   ? ValueSort::flag
+         : type.kind == integer ? ValueSort::integer
+                                : ValueSort::number;
+}
+
+/// The first instructions are enough unless the user's own code is deferred.
+SharedTarget lowered_member(const programs::Project& project, const programs::Entry& entry,
+                            const Budget& budget) {
+  const auto is_users = [&](const std::string& method) {
+    return project.has(method.substr(0, method.find('.')));
+  };
+  auto made = project.target(entry, {budget, lower::Extent{}});
+  if (made && std::ranges::any_of(deferred_in(made.value()) | std::views::values, is_users))
+    made = project.target(entry, {budget});
+  if (!made || budget.is_expired()) return nullptr;
+  return std::make_shared<const programs::Target>(std::move(made).value());
+}
+
+/// Returns those of the class, and those that it inherits from the user's classes.
+std::map<std::string, const classfile::Method*> callable_methods(const programs::Project& project,
+                                                                 const std::string& owner) {
+  std::map<std::string, const classfile::Method*> all;
+  for (std::string name = owner; project.has(name);) {
+    const auto file = project.class_path().find(name);
+    if (!file || file.value() == nullptr) break;
+    for (const programs::JavaSubject::Method& method : project.subject(name)->methods())
+      if (const classfile::Method* m = callers::declared_method(*file.value(), method.entry);
+          m != nullptr && (name == owner || (m->name != "<init>" && !m->flags.is_static())))
+        all.emplace(method.entry, m);
+    name = file.value()->super_name.value_or("");
+  }
+  return all;
+}
+
+std::vector<ClassMember> members_of_java(const programs::Project& project, const std::string& owner,
+                                         const Budget& budget) {
+  classfile::Hierarchy hierarchy(project.class_path(), analysis::no_built_in);
+  ClassShape shape{owner.substr(owner.find_last_of("/$") + 1)};
+  for (std::string& name : interfaces_with_roles())
+    if (hierarchy.is_below(owner, "java/util/" + name)) shape.interfaces.insert(std::move(name));
+  std::vector<ClassMember> all;
+  for (const auto& [method, m] : callable_methods(project, owner)) {
+    MethodShape& one = shape.methods.emplace_back(std::string(m->name));
+    for (const classfile::FieldType& p : m->type->parameters)
+      one.parameters.push_back(value_sort_of(p));
+    if (m->type->returns) one.result = value_sort_of(*m->type->returns);
+    one.is_static = m->flags.is_static();
+    one.is_constructor = m->name == "<init>";
+    all.push_back({method, {}, [&project, entry = programs::Entry{owner, method}, budget] {
+                     return lowered_member(project, entry, budget);
+                   }});
+  }
+  for (auto [member, roles] : std::views::zip(all, roles_of(shape))) member.roles = roles;
+  for (ClassMember& member : all)
+    if (const SharedTarget target = has_container_roles(all) ? member.target() : nullptr)
+      member.flows = flows_of(*target, target->program.entry);
+  return all;
+}
+
+/// Javalite has no void, so a method that ends with a literal after other steps has no result.
+bool ends_with_literal(const syntax::Program& program, const syntax::Method& m) {
+  const auto* steps = std::get_if<syntax::Begin>(&program[m.body].node);
+  if (steps == nullptr || steps->body.size() < 2) return false;
+  const syntax::Node& last = program[steps->body.back()].node;
+  return std::holds_alternative<syntax::Boolean>(last) ||
+         std::holds_alternative<syntax::Null>(last);
+}
+
+std::vector<ClassMember> members_of_javalite(const programs::TargetList& list,
+                                             const std::vector<std::size_t>& checked) {
+  const auto first = list.target(checked.at(0), {});
+  if (!first) return {};
+  const syntax::Program& program = first.value()->program;
+  const syntax::Class& of = program[program.entry_owner];
+  const syntax::CallGraph graph(program);
+  std::set<syntax::MethodId> of_checker;
+  for (const syntax::MethodId m : syntax::invariant_methods(program)) {
+    of_checker.insert(m);
+    of_checker.merge(graph.reached(program[m].body));
+  }
+  ClassShape shape{of.name};
+  std::vector<ClassMember> all;
+  for (const syntax::MethodId id : of.methods) {
+    const syntax::Method& m = program[id];
+    if (m.role == syntax::Method::Role::wrapper || m.kind == syntax::Method::Kind::abstract)
+      continue;
+    const auto at = std::ranges::find_if(checked, [&](std::size_t i) {
+      return list.methods[i].method == m.name || list.methods[i].method == of.name + "." + m.name;
+    });
+    if (at == checked.end() && of_checker.contains(id)) continue;
+    MethodShape& one = shape.methods.emplace_back(m.name);
+    for (const syntax::Parameter& p : m.parameters)
+      one.parameters.push_back(value_sort_of(program, p.type.resolved));
+    if (!ends_with_literal(program, m)) one.result = value_sort_of(program, m.result.resolved);
+    one.is_static = m.kind == syntax::Method::Kind::of_class;
+    const std::optional<std::size_t> number =
+        at == checked.end() ? std::nullopt : std::optional(*at);
+    all.push_back({number ? list.methods[*number].method : m.name,
+                   {},
+                   [&list, number]() -> SharedTarget {
+                     if (!number) return nullptr;
+                     const auto made = list.target(*number, {});
+                     return made ? made.value() : nullptr;
+                   },
+                   flows_of(*first.value(), id)});
+  }
+  for (auto [member, roles] : std::views::zip(all, roles_of(shape))) member.roles = roles;
+  return all;
+}
+
+}  // namespace
+
+bool has_container_roles(const std::vector<ClassMember>& members) {
+  return std::ranges::any_of(members, [](const ClassMember& member) {
+    return std::ranges::any_of(
+        member.roles, [](const contents::Role& role) { return role.parameters.contains('E'); });
+  });
+}
+
+std::vector<ClassMember> members_of(const programs::TargetList& list, const std::string& owner,
+                                    const std::vector<std::size_t>& checked, const Budget& budget) {
+  return list.project ? members_of_java(*list.project, owner, budget)
+                      : members_of_javalite(list, checked);
+}
+
+}  // namespace heapsum::check

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// All methods that callers of a class can use, with their roles and data flows. It does not matter which of them are checked.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+#include <heapsum/base/budget.hpp>
+#include <heapsum/projects/target_list.hpp>
+
+#include "flows.hpp"
+#include "roles.hpp"
+
+namespace heapsum::check {
+
+struct ClassMember {
+  std::string method;  // as an Entry has it
+  std::vector<contents::Role> roles{};
+  /// Returns null if the method cannot be lowered in time, or is of Javalite and not checked.
+  std::function<std::shared_ptr<const programs::Target>()> target{};
+  std::optional<DataFlows> flows{};  // unset: they are not known
+};
+
+/// A class is no container unless some method takes or gives an element. The flows of its methods are then left out.
+bool has_container_roles(const std::vector<ClassMember>& members);
+
+/// `checked` has the numbers in the list of the checked methods of one class.
+std::vector<ClassMember> members_of(const programs::TargetList& list, const std::string& owner,
+                                    const std::vector<std::size_t>& checked, const Budget& budget);
+
+}  // namespace heapsum::check

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "roles.hpp"
+
+#include <algorithm>
+#include <array>
+#include <ranges>
+
+#include <heapsum/drivers/meanings.hpp>
+
+namespace heapsum::check {
+
+namespace {
+
+using contents::Operation;
+
+struct InterfaceRow {
+  std::string_view interface, names, parameters;
+  Operation operation;
+};
+
+// The first row that fits a method decides.
+constexpr auto kOfInterfaces = std::to_array<InterfaceRow>({
+    {"Map", "put", "EV", Operation::put},
+    {"Map", "putIfAbsent", "EV", Operation::put_if_absent},
+    {"Map", "get", "E", Operation::get},
+    {"Map", "containsKey", "E", Operation::contains},
+    {"Map", "remove", "E", Operation::remove},
+    {"Map", "clear", "", Operation::clear},
+    {"Map", "size", "", Operation::size},
+    {"Map", "isEmpty", "", Operation::is_empty},
+    {"SortedMap", "firstKey", "", Operation::min},
+    {"SortedMap", "lastKey", "", Operation::max},
+    {"NavigableMap", "floorKey", "E", Operation::floor},
+    {"NavigableMap", "ceilingKey", "E", Operation::ceiling},
+    {"NavigableSet", "floor", "E", Operation::floor},
+    {"NavigableSet", "ceiling", "E", Operation::ceiling},
+    {"NavigableSet", "pollFirst", "", Operation::remove_min},
+    {"NavigableSet", "pollLast", "", Operation::remove_max},
+    {"SortedSet", "first", "", Operation::min},
+    {"SortedSet", "last", "", Operation::max},
+    {"Set", "add", "E", Operation::add},
+    {"Deque", "addFirst offerFirst push", "E", Operation::add_first},
+    {"Deque", "addLast offerLast add offer", "E", Operation::add_last},
+    {"Deque", "removeFirst pollFirst remove poll pop", "", Operation::remove_first},
+    {"Deque", "removeLast pollLast", "", Operation::remove_last},
+    {"Deque", "getFirst peekFirst element peek", "", Operation::get_first},
+    {"Deque", "getLast peekLast", "", Operation::get_last},
+    {"Deque", "removeFirstOccurrence", "E", Operation::remove},
+    {"List", "add", "E", Operation::add_last},
+    {"List", "add", "IE", Operation::add_at},
+    {"List", "set", "IE", Operation::set_at},
+    {"List", "get", "I", Operation::get_at},
+    {"List", "remove", "I", Operation::remove_at},
+    {"List", "indexOf", "E", Operation::index_of},
+    {"List", "lastIndexOf", "E", Operation::last_index_of},
+    {"Queue", "add offer", "E", Operation::enqueue},
+    {"Queue", "remove poll", "", Operation::dequeue},
+    {"Queue", "element peek", "", Operation::peek},
+    {"Collection", "add", "E", Operation::add},
+    {"Collection", "remove", "E", Operation::remove},
+    {"Collection", "contains", "E", Operation::contains},
+    {"Collection", "clear", "", Operation::clear},
+    {"Collection", "size", "", Operation::size},
+    {"Collection", "isEmpty", "", Operation::is_empty},
+});
+
+class RoleMatcher {
+ public:
+  explicit RoleMatcher(const ClassShape& shape) : shape_(shape) {
+    const auto first_insertion = [&](std::span<const drivers::Meaning> rows,
+                                     std::string_view letters) {
+      return std::ranges::find_if(shape.methods, [&](const MethodShape& m) {
+        return std::ranges::any_of(rows, [&](const drivers::Meaning& row) {
+          return row.effect == drivers::Effect::inserts && row.parameters == letters &&
+                 fits(row, m);
+        });
+      });
+    };
+    auto insertion = first_insertion(drivers::meanings_of_list_or_set(), "E");
+    if (insertion == shape.methods.end()) {
+      insertion = first_insertion(drivers::meanings_of_map(), "EV");
+      is_map_ = insertion != shape.methods.end();
+    }
+    is_map_ |= shape.interfaces.contains("Map");
+    if (insertion != shape.methods.end()) element_ = insertion->parameters[0];
+  }
+
+  [[nodiscard]] std::vector<contents::Role> roles(const MethodShape& m) const {
+    if (m.is_constructor) return {{Operation::construct}};
+    for (const InterfaceRow& row : kOfInterfaces)
+      if (shape_.interfaces.contains(std::string(row.interface)) && takes(row.parameters, m) &&
+          drivers::any_word(row.names, [&](std::string_view name) { return name == m.name; }))
+        return {{row.operation, row.parameters, m.result.has_value(), row.interface, copies()}};
+    std::vector<contents::Role> all;
+    for (const auto rows :
+         {is_map_ ? drivers::meanings_of_map() : drivers::meanings_of_list_or_set(),
+          drivers::meanings_of_both()})
+      for (const drivers::Meaning& row : rows)
+        if (row.operation != Operation::none && fits(row, m))
+          all.push_back({row.operation, row.parameters, m.result.has_value(), "", copies()});
+    return all;
+  }
+
+ private:
+  [[nodiscard]] contents::Role::Copies copies() const {
+    using enum contents::Role::Copies;
+    if (shape_.interfaces.contains("Set")) return one;
+    if (shape_.name.contains("Multi") || shape_.name.contains("Bag")) return many;
+    return shape_.name.contains("Set") ? one : any;
+  }
+
+  [[nodiscard]] bool fits(char letter, ValueSort sort) const {
+    switch (letter) {
+      // An int beside elements that are objects is an index.
+      case 'E':
+        return sort != ValueSort::array &&
+               (element_ != ValueSort::object || sort == ValueSort::object) &&
+               (sort != ValueSort::flag || element_ == ValueSort::flag);
+      case 'V': return sort != ValueSort::array;
+      case 'I': return sort == ValueSort::integer;
+      case 'N': return sort == ValueSort::integer || sort == ValueSort::number;
+      case 'Z': return sort == ValueSort::flag;
+      default: return true;
+    }
+  }
+
+  [[nodiscard]] bool takes(std::string_view letters, const MethodShape& m) const {
+    return !m.is_static &&
+           std::ranges::equal(letters, m.parameters,
+                              [&](char letter, ValueSort sort) { return fits(letter, sort); });
+  }
+
+  [[nodiscard]] bool fits(const drivers::Meaning& row, const MethodShape& m) const {
+    // `int search(int)` may as well return a position, or 1 for true.
+    if (row.operation == Operation::find && element_ != ValueSort::object) return false;
+    return drivers::is_name_of(row, m.name) && takes(row.parameters, m) &&
+           (m.result ? fits(row.result, *m.result) : row.result == '*' || row.result == '-');
+  }
+
+  const ClassShape& shape_;
+  bool is_map_ = false;
+  std::optional<ValueSort> element_{};
+};
+
+}  // namespace
+
+std::vector<std::vector<contents::Role>> roles_of(const ClassShape& shape) {
+  const RoleMatcher matcher(shape);
+  return {std::from_range, shape.methods | std::views::transform([&](const MethodShape& m) {
+                             return matcher.roles(m);
+                           })};
+}
+
+std::vector<std::string> interfaces_with_roles() {
+  std::vector<std::string> all;
+  for (const InterfaceRow& row : kOfInterfaces)
+    if (!std::ranges::contains(all, row.interface)) all.emplace_back(row.interface);
+  return all;
+}
+
+}  // namespace heapsum::check
