@@ -14,6 +14,7 @@
 #include "java/reached.hpp"
 #include "keeping/any_size.hpp"
 #include "keeping/on_trees.hpp"
+#include "keeping/verdicts.hpp"
 
 namespace heapsum::check {
 
@@ -22,8 +23,10 @@ namespace {
 using Claim = report::ContentsClaim;
 
 /// A proof of contents includes that of the invariant, so it is not tried where that has failed.
-bool is_proved_for_every_size(const report::MethodCheck& row) {
+bool is_proved_for_every_size(verdict::Table table) {
   using enum report::Extent::Kind;
+  excuse_refusals(table.defects());
+  const report::MethodCheck row = table.row();
   if (!row.extents || row.vacuous || row.extents->invariant.kind == broken ||
       row.extents->failures.kind == broken)
     return false;
@@ -108,9 +111,7 @@ class ClassClaims {
   void prove_all() {
     std::vector<Method*> open;
     for (Method& m : methods_)
-      if (const report::MethodCheck row = m.table.row();
-          m.member != nullptr && !m.member->roles.empty() && !row.contents &&
-          is_proved_for_every_size(row))
+      if (m.member != nullptr && !m.member->roles.empty() && !m.table.search().value().row.contents && is_proved_for_every_size(m.table))
         open.push_back(&m);
     std::atomic<std::size_t> next = 0;
     const auto work = [&] {

@@ -54,7 +54,7 @@ class SourceTracker {
     const syntax::CallGraph graph(program_);
     for (const syntax::MethodId m : syntax::invariant_methods(program_))
       for (const syntax::FieldOf& f : graph.effects(program_[m].body).reads)
-        if (const auto field = data_field(target_, f)) flows_.checked.insert(*field);
+        if (const auto read = data_field(target_, f)) flows_.checked.insert(*read);
     return std::move(flows_);
   }
 
