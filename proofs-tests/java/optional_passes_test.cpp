@@ -125,6 +125,11 @@ public final class A { private static final class Node { Node next; } private No
 public final class A { private static final class Node { Node next; } private Node top; private int size;
  boolean valid() { int n = 0; for (Node at = top; at != null; at = at.next) n++; return n == size; }
  public void push(int times) { for (int i = 0; i < times && i < 2; i++) { Node n = new Node(); n.next = top; top = n; size++; } } })"},
+    {"check:contents", "--contents --k 2 --unwind 2", 0, "it returns whether key is there", R"(
+public final class A { private static final class Node { int key; Node left, right; } private Node root;
+ boolean valid() { return sorted(root, Long.MIN_VALUE, Long.MAX_VALUE); }
+ private static boolean sorted(Node n, long a, long b) { return n == null || a < n.key && n.key < b && sorted(n.left, a, n.key) && sorted(n.right, n.key, b); }
+ public boolean contains(int key) { Node n = root; while (n != null && n.key != key) n = key < n.key ? n.left : n.right; return n != null; } })"},
     {"scan:concrete-drivers", "--max-work 1000000", 10, "\n1 bug\n", R"(
 public class A { public static int f(int b) { int[] t = new int[2]; return t[new java.util.Scanner("" + b).next().length()]; } })"},
     {"scan:symbolic-drivers", "--max-work 1000000", 10, "\n1 bug\n", R"(

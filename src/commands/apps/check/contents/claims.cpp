@@ -64,11 +64,19 @@ class ClassClaims {
   ClassClaims(std::vector<ClassMember> members, std::vector<Method> methods,
               const Settings& settings, task::Deadline end)
       : class_{std::move(members)}, methods_(std::move(methods)), settings_(settings), end_(end) {
-    if (has_container_roles(class_.members)) class_.storage = storage_of(class_.members);
     for (Method& m : methods_)
       if (const auto at = std::ranges::find(class_.members, m.entry, &ClassMember::method);
           at != class_.members.end())
         m.member = &*at;
+    const auto has_role = [](const Method& m) {
+      return m.member != nullptr && !m.member->roles.empty() &&
+             m.member->roles[0].operation != contents::Operation::construct;
+    };
+    if (!has_container_roles(class_.members) ||
+        (!settings.requires_contents && std::ranges::none_of(methods_, has_role)))
+      return;
+    for (ClassMember& member : class_.members) member.flows = member.read_flows();
+    class_.storage = storage_of(class_.members);
   }
 
   [[nodiscard]] const std::optional<EntryStorage>& storage() const { return class_.storage; }
@@ -111,7 +119,8 @@ class ClassClaims {
   void prove_all() {
     std::vector<Method*> open;
     for (Method& m : methods_)
-      if (m.member != nullptr && !m.member->roles.empty() && !m.table.search().value().row.contents && is_proved_for_every_size(m.table))
+      if (m.member != nullptr && !m.member->roles.empty() &&
+          !m.table.search().value().row.contents && is_proved_for_every_size(m.table))
         open.push_back(&m);
     std::atomic<std::size_t> next = 0;
     const auto work = [&] {

@@ -83,8 +83,10 @@ std::vector<ClassMember> members_of_java(const programs::Project& project, const
   }
   for (auto [member, roles] : std::views::zip(all, roles_of(shape))) member.roles = roles;
   for (ClassMember& member : all)
-    if (const SharedTarget target = has_container_roles(all) ? member.target() : nullptr)
-      member.flows = flows_of(*target, target->program.entry);
+    member.read_flows = [lower = member.target]() -> std::optional<DataFlows> {
+      const SharedTarget target = lower();
+      return target ? std::optional(flows_of(*target, target->program.entry)) : std::nullopt;
+    };
   return all;
 }
 
@@ -133,7 +135,7 @@ std::vector<ClassMember> members_of_javalite(const programs::TargetList& list,
                      const auto made = list.target(*number, {});
                      return made ? made.value() : nullptr;
                    },
-                   flows_of(*first.value(), id)});
+                   [whole = first.value(), id] { return flows_of(*whole, id); }});
   }
   for (auto [member, roles] : std::views::zip(all, roles_of(shape))) member.roles = roles;
   return all;

@@ -19,10 +19,12 @@ struct ClassMember {
   std::vector<contents::Role> roles{};
   /// Returns null if the method cannot be lowered in time, or is of Javalite and not checked.
   std::function<std::shared_ptr<const programs::Target>()> target{};
+  /// It may lower the method, so its result is kept in the next.
+  std::function<std::optional<DataFlows>()> read_flows{};
   std::optional<DataFlows> flows{};  // unset: they are not known
 };
 
-/// A class is no container unless some method takes or gives an element. The flows of its methods are then left out.
+/// A class is no container unless some method takes or gives an element.
 bool has_container_roles(const std::vector<ClassMember>& members);
 
 /// `checked` has the numbers in the list of the checked methods of one class.

@@ -152,7 +152,7 @@ class Menu {
     return {named(words), {holds, logic_.no}};
   }
   [[nodiscard]] static Statement throwing(Statement usual, const Exception& e, const Logic& logic) {
-    usual.words = fmt::format("{}{}throws {}, and then changes nothing", usual.words,
+    usual.words = fmt::format("{}{}throws {}, without any change", usual.words,
                               usual.words.empty() ? "" : ", but ", e.words);
     usual.claim = {
         logic.both(usual.claim.on_return, logic.implies(e.scope, logic.negated(e.holds))),

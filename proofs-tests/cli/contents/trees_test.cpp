@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+// The proof of contents for trees: the statement of each operation, faulty twins, and the verdict of --contents.
+#include <fstream>
+#include <sstream>
+
+#include <boost/algorithm/string/replace.hpp>
+
+#include <heapsum/base/split.hpp>
+
+#include "../ownership/outputs.hpp"
+#include "java/java_tests.hpp"
+
+namespace heapsum::testing::trees_test {
+namespace {
+
+std::string text_of(const std::string& file) {
+  std::ostringstream all;
+  all << std::ifstream(root() / "proofs-tests/cli/contents/trees" / file).rdbuf();
+  return all.str();
+}
+
+struct Edit {
+  std::string from{}, to{};
+};
+
+/// The bounds only keep the search short.
+ToolRun checked(const std::string& name, const std::string& options, Edit edit = {}) {
+  std::string text = text_of(name + ".java");
+  for (std::string* part : {&edit.from, &edit.to}) boost::replace_all(*part, "\\n", "\n");
+  EXPECT_TRUE(text.contains(edit.from)) << edit.from;
+  if (!edit.from.empty()) boost::replace_first(text, edit.from, edit.to);
+  const InputFolder folder;
+  folder.write(name + ".java", text);
+  return folder.run("heapsum check " + name +
+                    ".java --k 2 --unwind 1 --accept unwind --replay off -j 1 --timeout 0 " +
+                    (name == "Peaks" ? "--assume-tree " : "") + options);
+}
+
+class ContentsOfTree : public ::testing::TestWithParam<std::string> {};
+
+TEST_P(ContentsOfTree, ACorrectMethodGetsItsStatementAndAFaultyOneDoesNot) {
+  HS_NEEDS_JDK();
+  std::size_t rows = 0;
+  for (const std::string& line : ended_by(text_of("cases.tsv"), "\n")) {
+    const std::vector<std::string> row = split_at(line, "\t");
+    if (row[0] != GetParam()) continue;
+    ++rows;
+    const ToolRun run = checked(row[0], "--keeps --entry " + row[1],
+                                row.size() > 4 ? Edit{row[4], row.at(5)} : Edit{});
+    EXPECT_TRUE(gives(run, 0, row[3])) << line;
+    EXPECT_TRUE(says(run, "  " + row[2] + "\n")) << line << "\n" << run.out;
+    EXPECT_EQ(says(run, "+ contents"), row[2] == "every size") << line << "\n" << run.out;
+  }
+  EXPECT_GE(rows, 3U);
+}
+
+INSTANTIATE_TEST_SUITE_P(Classes, ContentsOfTree,
+                         ::testing::Values("Prices", "WordSet", "Peaks", "Table"),
+                         [](const auto& of) { return of.param; });
+
+TEST(ContentsVerdict, AClassPassesWithAMethodThatOnlyReadsAndHasNoRole) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(gives(checked("Prices", "--contents"), 0,
+                    "contents of methods: 8 proved, 1 not covered (topCode)"));
+}
+
+TEST(ContentsVerdict, AMethodThatWritesNeedsARoleOrAnExclusion) {
+  HS_NEEDS_JDK();
+  const Edit wipe{"public Object get(",
+                  "public void wipe() { if (root != null) root.data = this; } public Object get("};
+  EXPECT_TRUE(gives(checked("Table", "--contents", wipe), 5, "its contents are not proved"));
+  EXPECT_TRUE(gives(checked("Table", "--contents --exclude '*.wipe'", wipe), 0, "4 proved"));
+}
+
+TEST(ContentsVerdict, AnOpenStatementChangesTheExitCodeOnlyWithTheOption) {
+  HS_NEEDS_JDK();
+  const Edit never_updates{"else at.cents = cents;", ""};
+  EXPECT_TRUE(
+      gives(checked("Prices", "--keeps --entry put", never_updates), 0, "1 not proved (put)"));
+  EXPECT_TRUE(
+      gives(checked("Prices", "--contents --entry put", never_updates), 5, "1 not proved (put)"));
+}
+
+TEST(ContentsVerdict, NeedsAnEmptyNewObjectAlsoForOneMethod) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(gives(checked("Prices", "--contents --entry clear"), 0, "1 proved"));
+  EXPECT_TRUE(
+      gives(checked("Prices", "--contents --entry clear", {"Item top;", "Item top = new Item();"}),
+            5, "it is not proved that a new object is empty"));
+}
+
+TEST(ContentsVerdict, NeedsAProvedLookup) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(gives(checked("Peaks", "--contents", {"Integer poll()", "private Integer poll()"}), 5,
+                    "no method is proved to look an entry up"));
+}
+
+TEST(ContentsVerdict, NullCannotBeBothStoredAndTakenForAbsent) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(gives(checked("Table", "--contents"), 0, "4 proved"));
+  EXPECT_TRUE(
+      gives(checked("Table", "--contents",
+                    {"if (data == null) throw new IllegalArgumentException(\"no data\");", ""}),
+            5, "the methods disagree: for put, a null value is stored"));
+}
+
+TEST(ContentsVerdict, AClassThatIsNoContainerDoesNotPass) {
+  const InputFolder folder;
+  folder.write("sum.javalite",
+               "(((class Sum ([int n]) ((bool valid ((this $ n) >= 0))"
+               " (int add [int x] (if (x >= 0) (this $ n := x) else 0))))) (Sum add))");
+  const ToolRun plain = folder.run("heapsum check sum.javalite --keeps");
+  EXPECT_TRUE(gives(plain, 0, "safe"));
+  EXPECT_FALSE(says(plain, "contents"));
+  EXPECT_TRUE(gives(folder.run("heapsum check sum.javalite --contents"), 5,
+                    "no class was found to store its elements"));
+}
+
+TEST(ContentsVerdict, JsonHasTheStatementAndWhereItsMeaningCameFrom) {
+  HS_NEEDS_JDK();
+  const ToolRun run = checked("Prices", "--keeps --entry clear --format json");
+  EXPECT_TRUE(gives(run, 0, R"("statement": "it removes all entries")"));
+  EXPECT_TRUE(gives(run, 0, R"("meaning_from": "name")"));
+}
+
+}  // namespace
+}  // namespace heapsum::testing::trees_test
