@@ -32,7 +32,7 @@ ToolRun checked(const std::string& name, const std::string& options, Edit edit =
   const InputFolder folder;
   folder.write(name + ".java", text);
   return folder.run("heapsum check " + name +
-                    ".java --k 2 --unwind 1 --accept unwind --replay off -j 1 --timeout 0 " +
+                    ".java --k 2 --unwind 2 --accept unwind --replay off -j 1 --timeout 0 " +
                     (name == "Peaks" ? "--assume-tree " : "") + options);
 }
 
@@ -70,6 +70,16 @@ TEST(ContentsVerdict, AMethodThatWritesNeedsARoleOrAnExclusion) {
                   "public void wipe() { if (root != null) root.data = this; } public Object get("};
   EXPECT_TRUE(gives(checked("Table", "--contents", wipe), 5, "its contents are not proved"));
   EXPECT_TRUE(gives(checked("Table", "--contents --exclude '*.wipe'", wipe), 0, "4 proved"));
+}
+
+TEST(ContentsVerdict, ANodeThatComesOutOfACollectionIsNotNew) {
+  HS_NEEDS_JDK();
+  const Edit wipe{
+      "public Object get(",
+      "public void wipe() { var all = new java.util.ArrayDeque<Row>();"
+      " if (root != null) { all.push(root); all.pop().data = this; } } public Object get("};
+  EXPECT_TRUE(gives(checked("Table", "--contents --accept k,arrays --entry wipe", wipe), 5,
+                    "its contents are not proved"));
 }
 
 TEST(ContentsVerdict, AnOpenStatementChangesTheExitCodeOnlyWithTheOption) {

@@ -137,7 +137,7 @@ class ClassClaims {
   [[nodiscard]] Claim claim_of(const Method& m) const {
     using enum contents::Answer::Kind;
     if (m.member == nullptr || m.member->roles.empty()) return {};
-    const contents::Role& role = m.member->roles[0];
+    const contents::Role& role = m.member->roles.back();
     const bool has_chosen = m.answer && m.answer->operation != contents::Operation::none;
     Claim claim{.meaning = std::string(
                     contents::meaning_of(has_chosen ? m.answer->operation : role.operation)),

@@ -43,6 +43,7 @@ class SourceTracker {
   DataFlows run(syntax::MethodId start) && {
     for (std::size_t i = 0; i < program_[start].parameters.size(); ++i)
       local(start, syntax::LocalSlot(i + 1)).insert({DataSource::Kind::parameter, i});
+    local(start, syntax::LocalSlot(0U)).insert({other});
     methods_ = {start};
     do {
       for (std::size_t i = 0; i < methods_.size(); ++i) {
@@ -103,6 +104,7 @@ class SourceTracker {
                           program_[call.arguments.back()].type.is_reference();
     if (compares) compare(operands[operands.size() - 2], operands.back());
     result.clear();
+    if (!roles_.passing.contains(call.target)) result.insert({other});
     for (const DataSources& operand : operands)
       if (!compares) result.insert_range(operand);
     return result;
@@ -126,8 +128,8 @@ class SourceTracker {
       return add(local(in, assign->slot), parts[0]);
     if (const auto* read = std::get_if<ReadField>(&node)) {
       // The field of a box is as good as the box.
-      const auto f = data_field(target_, field_of(program_, *read));
-      return f ? DataSources{{field, 0, *f}} : parts.empty() ? DataSources{} : parts[0];
+      if (const auto f = data_field(target_, field_of(program_, *read))) return {{field, 0, *f}};
+      parts.push_back({{other}});
     }
     if (const auto* write = std::get_if<WriteField>(&node))
       if (const auto f = data_field(target_, field_of(program_, *write)))
@@ -153,6 +155,7 @@ class SourceTracker {
     }
     if (is.operator()<ReadElement>()) {
       for (DataField& cells : cells_of(parts[0])) all.insert({field, 0, std::move(cells)});
+      all.insert({other});
       return all;
     }
     if (is.operator()<Begin, WriteField, WriteElement>()) return parts.empty() ? all : parts.back();

@@ -33,7 +33,8 @@ struct DataField {
 };
 
 struct DataSource {
-  enum class Kind : std::uint8_t { parameter, field, null, constant, allocation };
+  /// `other` is the receiver, or what comes out of a library or of an array that no field holds.
+  enum class Kind : std::uint8_t { parameter, field, null, constant, allocation, other };
   Kind kind;
   std::size_t parameter = 0;  // the first is 0
   DataField field{};
