@@ -58,9 +58,30 @@ class SizeProver {
     Term when = r.when;
     if ((o.kind == exception || o.kind == null_dereference) &&
         task_.refusals_of_null.contains(o.where))
-      for (const std::size_t slot : task_.null_arguments)
-        when = t_.both(when, t_.no(t_.equal(p_.operands.at(slot).term, kZero)));
+      for (const std::size_t slot : task_.null_arguments) {
+        const Term argument = p_.operands.at(slot).term;
+        const Term is_cause = o.kind == exception ? kTrue : may_come_from(r.dereferenced, argument);
+        when = t_.both(when, t_.no(t_.both(t_.equal(argument, kZero), is_cause)));
+      }
     return when;
+  }
+
+  /// Returns the condition under which a value is the argument, or something that a loop may have made of it.
+  Term may_come_from(Term value, Term argument) {
+    std::map<Term, Term> known{{argument, kTrue}};
+    const auto of = [&](this const auto& self, Term term) -> Term {
+      if (const auto at = known.find(term); at != known.end()) return at->second;
+      const Node node = t_[term];
+      const auto [condition, first, second] = node.operands;
+      if (node.op != Op::choice)
+        return Terms::truth(node.time > 0 && !p_.shared.m.heap.column_read_by(node) &&
+                            std::ranges::none_of(p_.shared.walks, [&](const Walk& walk) {
+                              return walk.is_at(node);
+                            }));
+      const Term then = self(first), otherwise = self(second);
+      return known[term] = t_.choice(condition, then, otherwise);
+    };
+    return of(value);
   }
 
   /// One query for all obligations would mix their instances, and take several times as long.

@@ -18,6 +18,10 @@ Value Evaluator::of(State& s, ExprId at, const syntax::Invoke& e) {
   if (const auto value = constant(s, at, e)) return *value;
   std::vector<Value> values{e.of_class ? Value{} : eval(s, e.object)};
   for (const ExprId argument : e.arguments) values.push_back(eval(s, argument));
+  return invoke(s, at, e, std::move(values));
+}
+
+Value Evaluator::invoke(State& s, ExprId at, const syntax::Invoke& e, std::vector<Value> values) {
   if (s.is_dead || (!e.of_class && !is_object(s, values[0], at))) return {};
   if (e.of_class || !program_[e.target].overridden) return call(s, at, e.target, std::move(values));
   return dispatch(s, at, e, std::move(values));

@@ -53,25 +53,24 @@ void Evaluator::run(ExitRule rule) {
   if (positions_) positions_->operands = s.variables;
   stack_.push_back(
       {program_.entry, entry.body, program_.has_this() ? s.variables[0].term : kNoTerm});
-  run_entry(s);
+  result_.value = run_entry(s);
   HS_CHECK(flights_.empty());
   result_.returns = m_.paths.reached(s);
+  result_.heap = std::move(s.logs);
 }
 
 /// The wrapper of a Java method empties the static fields, and its last step calls the method.
-void Evaluator::run_entry(State& s) {
+Value Evaluator::run_entry(State& s) {
   const syntax::Method& entry = program_[program_.entry];
   const auto* steps = std::get_if<syntax::Begin>(&program_[entry.body].node);
   const bool is_wrapper = entry.role == syntax::Method::Role::wrapper;
   const bool was_final = std::exchange(early_.is_final, true);
-  if (!library_ || !is_wrapper || steps == nullptr || steps->body.empty()) {
-    eval(s, entry.body);
-    return;
-  }
+  if (!library_ || !is_wrapper || steps == nullptr || steps->body.empty())
+    return eval(s, entry.body);
   for (const ExprId step : std::span(steps->body).first(steps->body.size() - 1)) eval(s, step);
   for (const EarlyInitialisers::Start& start : early_.starts) run_early(s, start);
   early_.is_final = was_final;
-  eval(s, steps->body.back());
+  return eval(s, steps->body.back());
 }
 
 /// A run may never use the class, so a failure here is no failure of the method. It stays open as a refusal.

@@ -38,6 +38,8 @@ struct Evaluation {
     syntax::ExprId at;  // the innermost expression
     std::vector<Term>
         measures{};  // of the depth of a recursion: the guesses of which each excludes it
+    Term dereferenced = kNoTerm;  // by a null dereference
+    Logs heap{};     // that a run-time error or an exception leaves, in a proof by positions
   };
   struct Loop {
     syntax::ExprId head;
@@ -60,6 +62,8 @@ struct Evaluation {
   std::vector<Recursion> recursions{};
   std::vector<Lemma> lemmas{};
   Term returns = kFalse;
+  Logs heap{};  // after the entry has returned
+  Value value{};
 };
 
 /// The state of an evaluation that gives each loop a closed form, and asks the solver on its way.
@@ -75,6 +79,8 @@ struct ByPositions {
   std::vector<std::pair<syntax::ExprId, Term>>
       tests{};                    // of asserted invariants, with their path conditions
   std::vector<Value> operands{};  // of the entry, by slot
+  State admitted{};               // after the last assumed invariant
+  std::size_t admitted_writes = 0, admitted_walks = 0;  // their numbers there
   std::map<syntax::MethodId, Symbol> signs{};
   std::optional<std::pair<ColumnId, ColumnId>> sets{};  // their members and their sizes
   std::map<syntax::MethodId, std::set<syntax::ExprId>> tail_calls{};
@@ -92,9 +98,11 @@ class Evaluator {
   /// Call it before `run`. The task must outlive the evaluator.
   ByPositions& use_positions(const SizeTask& task);
   void run(ExitRule rule);
+  /// Evaluates a call of the program on other operands, after `run`. The first is the receiver. Its obligations join the result.
+  Value invoke(State& s, syntax::ExprId at, const syntax::Invoke& e, std::vector<Value> values);
   [[nodiscard]] const Evaluation& result() const { return result_; }
   Terms& terms() { return t_; }
-  [[nodiscard]] const Numbers& numbers() const { return numbers_; }
+  Numbers& numbers() { return numbers_; }
   [[nodiscard]] bool has_abstract_models() const { return static_cast<bool>(library_); }
   /// Returns more facts about the quantifiers that the model passes.
   std::vector<Term> instances(const Houdini::Model& model) { return quantifiers_.instances(model); }
@@ -155,7 +163,7 @@ class Evaluator {
   };
 
   // evaluator.cpp
-  void run_entry(State& s);
+  Value run_entry(State& s);
   void run_early(State& s, const EarlyInitialisers::Start& start);
   [[nodiscard]] Mark mark() const;
   void undo(const Mark& m);
@@ -208,7 +216,7 @@ class Evaluator {
   [[nodiscard]] bool is_in_source(ExprId at) const;
   [[nodiscard]] Obligation as_reported(Obligation o) const;
   bool refuse(State& s, const Refusal& refusal, ExprId at);
-  bool unless(State& s, Term fails, OutcomeKind kind, ExprId at);
+  bool unless(State& s, Term fails, OutcomeKind kind, ExprId at, Term dereferenced = kNoTerm);
   bool is_object(State& s, Value v, ExprId at);
   void raise(State s, Value thrown, Evaluation::Reached failure);
   void pass_on(Flight flight);

@@ -175,6 +175,9 @@ Value Evaluator::of(State& s, ExprId at, const syntax::Assume& e) {
   if (positions_ && is_invariant) {
     positions_->is_assuming = false;
     note_assumed(s, at);
+    positions_->admitted = s;
+    positions_->admitted_walks = positions_->shared.walks.size();
+    positions_->admitted_writes = m_.effects.written.size();
   }
   return {kTrue};
 }

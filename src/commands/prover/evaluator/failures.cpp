@@ -47,12 +47,14 @@ bool Evaluator::refuse(State& s, const Refusal& refusal, ExprId at) {
   return !s.is_dead;
 }
 
-bool Evaluator::unless(State& s, Term fails, OutcomeKind kind, ExprId at) {
+bool Evaluator::unless(State& s, Term fails, OutcomeKind kind, ExprId at, Term dereferenced) {
   fails = m_.paths.decided(s, fails);
   if (fails == kFalse) return true;
   Evaluation::Reached failure = reached(kind, name_of_error(kind), at);
+  failure.dereferenced = dereferenced;
   if (tries_ == 0 || !program_.throwable) {
     failure.when = t_.both(m_.paths.reached(s), fails);
+    if (positions_) failure.heap = s.logs;
     result_.obligations.push_back(std::move(failure));
   } else {
     const syntax::ClassId error = semantics::error_class(program_, kind);
@@ -70,7 +72,7 @@ bool Evaluator::unless(State& s, Term fails, OutcomeKind kind, ExprId at) {
 }
 
 bool Evaluator::is_object(State& s, Value v, ExprId at) {
-  return !s.is_dead && unless(s, m_.objects.is_null(v), OutcomeKind::null_dereference, at);
+  return !s.is_dead && unless(s, m_.objects.is_null(v), OutcomeKind::null_dereference, at, v.term);
 }
 
 Value Evaluator::of(State& s, ExprId at, const syntax::Throw& e) {
@@ -110,6 +112,7 @@ void Evaluator::pass_on(Flight flight) {
     else if (number != kZero)
       failure = origins_[static_cast<std::size_t>(t_[number].constant) - 1];
     failure.when = t_.both(m_.paths.reached(flight.state), t_.equal(origin, number));
+    if (positions_) failure.heap = flight.state.logs;
     result_.obligations.push_back(std::move(failure));
   }
 }

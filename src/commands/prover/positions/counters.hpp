@@ -10,7 +10,7 @@
 namespace heapsum::prover {
 
 /// The object satisfies an assumed invariant in this state. Bounds each number of it that is within the length of one of its
-/// arrays, unless it is tied to that length, or the entry may change it by more than a constant.
+/// arrays, unless it is tied to that length, is the only index into it, or the entry may change it by more than a constant.
 void bound_counters(const State& s, Value object, syntax::ClassId of, Positions& p);
 
 }  // namespace heapsum::prover

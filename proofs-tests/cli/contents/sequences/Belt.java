@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+import java.util.NoSuchElementException;
+
+/** A bounded queue in a ring buffer. */
+public class Belt {
+  private final long[] cells = new long[16];
+  private int head, tail, count;
+
+  boolean valid() {
+    return cells != null && cells.length <= 1 << 20 && 0 <= head && head < cells.length && 0 <= count && count <= cells.length
+        && tail == (head + count) % cells.length;
+  }
+
+  public boolean offer(long value) {
+    if (count == cells.length) return false;
+    cells[tail] = value;
+    tail = (tail + 1) % cells.length;
+    count++;
+    return true;
+  }
+
+  public long dequeue() {
+    if (count == 0) throw new NoSuchElementException();
+    long value = cells[head];
+    head = (head + 1) % cells.length;
+    count--;
+    return value;
+  }
+
+  public long peek() {
+    if (count == 0) throw new NoSuchElementException();
+    return cells[head];
+  }
+
+  public boolean contains(long value) {
+    for (int i = 0; i < count; i++) if (cells[(head + i) % cells.length] == value) return true;
+    return false;
+  }
+
+  public int size() { return count; }
+}

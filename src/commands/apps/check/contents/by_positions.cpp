@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "by_positions.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include <heapsum/prover/sequences.hpp>
+
+#include "keeping/any_size.hpp"
+#include "passes.hpp"
+
+namespace heapsum::check {
+
+namespace {
+
+/// A statement is about all inputs that the invariant admits.
+bool excludes_inputs(const task::Task& task) {
+  const syntax::Program& program = task.program();
+  return task.input || !task.target.clauses.empty() || !program.written.empty() ||
+         !program.allowed.empty() || !program.by_contract.empty() ||
+         !program.keeping.own_assumptions.empty();
+}
+
+std::set<syntax::FieldOf> fields_of_boxes(const report::FrontEnd& source) {
+  constexpr auto kBoxes = std::to_array<std::string_view>(
+      {"java.lang.Integer", "java.lang.Long", "java.lang.Short", "java.lang.Byte",
+       "java.lang.Character", "java.lang.Boolean"});
+  std::set<syntax::FieldOf> all;
+  for (std::size_t c = 0; c < source.program().classes.size(); ++c) {
+    const syntax::Class& of = source.program().classes[c];
+    if (of.is_made() || !std::ranges::contains(kBoxes, source.qualified_name(of))) continue;
+    if (const auto value = std::ranges::find(of.fields, "value", &syntax::Field::name);
+        value != of.fields.end())
+      all.emplace(syntax::ClassId(c),
+                  syntax::FieldSlot(static_cast<std::size_t>(value - of.fields.begin())));
+  }
+  return all;
+}
+
+/// These methods of java.util's queues have a twin that throws.
+bool returns_special_value(const std::string& entry) {
+  const std::string_view method = std::string_view(entry).substr(0, entry.find('('));
+  const std::string_view name = method.substr(method.rfind('.') + 1);
+  return name.starts_with("offer") || name.starts_with("poll") || name.starts_with("peek");
+}
+
+}  // namespace
+
+contents::Answer contents_by_positions(const task::Task& task, const contents::Question& question) {
+  using enum contents::Answer::Kind;
+  if (!pass::kPositions.runs()) return {open, {}, "the proof by positions is turned off"};
+  if (excludes_inputs(task)) return {not_covered, {}, "it has a contract or an assumption"};
+  const auto source = task.target.front_end();
+  const syntax::Roles roles = source->roles();
+  const ProofWork work = work_of_positions(task);
+  prover::SequenceProof proof = prover::prove_sequence(
+      {size_task(task, roles, *source), question, returns_special_value(source->entry()),
+       fields_of_boxes(*source), std::bind_front(&report::FrontEnd::class_name, source.get())},
+      work.limits());
+  if (const ProofLimit limit =
+          work.reached_by({.why_not = proof.why_not, .exhausted = proof.exhausted});
+      limit != ProofLimit::none)
+    proof.answer.sentence = sentence_of(limit);
+  return std::move(proof.answer);
+}
+
+}  // namespace heapsum::check
