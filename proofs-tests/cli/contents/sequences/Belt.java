@@ -19,6 +19,7 @@ public class Belt {
     return true;
   }
 
+  /** @throws NoSuchElementException if it is empty */
   public long dequeue() {
     if (count == 0) throw new NoSuchElementException();
     long value = cells[head];
@@ -27,6 +28,7 @@ public class Belt {
     return value;
   }
 
+  /** @throws NoSuchElementException if it is empty */
   public long peek() {
     if (count == 0) throw new NoSuchElementException();
     return cells[head];

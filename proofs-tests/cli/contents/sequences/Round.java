@@ -4,7 +4,7 @@ import java.util.NoSuchElementException;
 /** A queue in a ring, which it holds by the last node. */
 public class Round {
   private static final class Node {
-    double value;
+    char value;
     Node next;
   }
 
@@ -18,7 +18,7 @@ public class Round {
     return count == size;
   }
 
-  public void enqueue(double value) {
+  public void enqueue(char value) {
     Node node = new Node();
     node.value = value;
     node.next = last == null ? node : last.next;
@@ -27,7 +27,7 @@ public class Round {
     size++;
   }
 
-  public double dequeue() {
+  public char dequeue() {
     if (last == null) throw new NoSuchElementException();
     Node first = last.next;
     if (first == last) last = null; else last.next = first.next;

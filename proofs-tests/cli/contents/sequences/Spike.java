@@ -17,6 +17,7 @@ public class Spike {
     cells[++top] = value;
   }
 
+  /** @throws IllegalStateException if it is empty */
   public int pop() {
     if (top < 0) throw new IllegalStateException("empty");
     return cells[top--];

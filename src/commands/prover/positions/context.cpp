@@ -92,24 +92,31 @@ std::vector<Term> Positions::solutions_of_sum(const Node& sum, Term variable, Te
   return all;
 }
 
+bool Positions::is_remainder(const Node& node) const {
+  const Numbers::Operation* operation = numbers.operation_of(node);
+  return operation != nullptr && operation->family == Numbers::Family::binary &&
+         operation->code == static_cast<int>(syntax::ArithmeticOp::remainder);
+}
+
 std::vector<Term> Positions::solutions_of_call(const Node& call, Term variable, Term value) {
   const auto [a, b, unused] = call.operands;
   for (const Walk& walk : walks)
     if (walk.is_at(call)) return solutions(a, variable, walk.position_of(value));
-  const Numbers::Operation* operation = numbers.operation_of(call);
-  if (operation == nullptr || operation->family != Numbers::Family::binary ||
-      operation->code != static_cast<int>(syntax::ArithmeticOp::remainder) ||
-      occurs_in(t, variable, b))
-    return {};
+  if (!is_remainder(call) || occurs_in(t, variable, b)) return {};
   std::vector<Term> all = solutions(a, variable, value);
   all.append_range(solutions(a, variable, t.sum(value, b)));
   return all;
 }
 
 Rule Positions::rule_of(Term variable, Term formula, std::function<Term(Term)> guard) {
-  Rule rule{[this, variable, formula, guard = std::move(guard)](Term value) {
+  // A model may give a remainder that it lacks any value, and so satisfy an instance that it should violate.
+  Term claim = formula;
+  for (const Term term : subterms(t, formula, t[variable].time))
+    if (is_remainder(t[term]))
+      for (const Fact& fact : std::vector(t.facts_of(term))) claim = t.both(claim, fact.formula);
+  Rule rule{[this, variable, claim, guard = std::move(guard)](Term value) {
     Substitution at(t, {{variable, value}});
-    return t.implies(t.both(at.fits(), guard(value)), at(formula));
+    return t.implies(t.both(at.fits(), guard(value)), at(claim));
   }};
   const Term given = t.fresh({false, {-kMostSteps, kMostSteps}}, m.tick());
   std::map<std::pair<Symbol, std::size_t>, std::vector<Term>> inverses;

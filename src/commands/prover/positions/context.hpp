@@ -38,6 +38,7 @@ class Positions {
   Walks walks;
 
  private:
+  [[nodiscard]] bool is_remainder(const Node& node) const;
   std::vector<Term> solutions_of_sum(const Node& sum, Term variable, Term value);
   std::vector<Term> solutions_of_call(const Node& call, Term variable, Term value);
 

@@ -24,9 +24,10 @@ std::optional<syntax::ExprId> call_of_equals(const syntax::Program& program, syn
     const bool takes_any = std::ranges::all_of(callee.parameters, [&](const syntax::Parameter& p) {
       return p.type.resolved.is_reference() && p.type.resolved.of == program.object;
     });
-    if (takes_any &&
-        (call->of_class ? callee.is_library && callee.name == "equals-of-any"
-                        : call->arguments.size() == 1 && callee.name == "equals" &&
+    const lower::MethodRole role = lower::role_by_name(callee.name);
+    if (takes_any && lower::may_be_lowered_as("equals", callee.name) &&
+        (call->of_class ? role == lower::MethodRole::on_anything
+                        : role == lower::MethodRole::method && call->arguments.size() == 1 &&
                               syntax::is_subclass(program, of, program[call->object].type.of)))
       return syntax::ExprId(e);
   }

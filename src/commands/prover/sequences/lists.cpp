@@ -103,7 +103,7 @@ struct LinkedNodes {
                             : before > 0        ? ", without the first node"
                             : after > 0         ? ", without the last node"
                                                 : "";
-    return {fmt::format("the field {} along {} from {}{}", c.name_of(key), c.name_of(link), start,
+    return {fmt::format("the field {} along {} from {}{}", c.task.question.entries.shown, c.name_of(link), start,
                         sentinels),
             c.type_of(key),
             {c.column(root), c.column(link), c.column(key)},
