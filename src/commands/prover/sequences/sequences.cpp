@@ -10,6 +10,7 @@
 
 #include <heapsum/syntax/keeping.hpp>
 
+#include "positions/tail_calls.hpp"
 #include "statement_proof.hpp"
 
 namespace heapsum::prover {
@@ -22,6 +23,15 @@ Answer not_covered(std::string reason) {
   return {.kind = Answer::Kind::not_covered, .sentence = std::move(reason)};
 }
 
+bool has_recursive_invariant(const syntax::Program& program) {
+  const syntax::CallGraph code(program);
+  return std::ranges::any_of(syntax::invariant_methods(program), [&](syntax::MethodId invariant) {
+    return std::ranges::any_of(code.reached(program[invariant].body), [&](syntax::MethodId m) {
+      return !program[m].is_library && code.is_recursive(m) && tail_calls_of(program, m).empty();
+    });
+  });
+}
+
 class SequenceProver {
  public:
   SequenceProver(const SequenceTask& task, Meter& meter)
@@ -32,7 +42,6 @@ class SequenceProver {
 
   Answer run() {
     const std::vector<contents::Role>& roles = task_.question.roles;
-    if (task_.question.entries.value) return not_covered("its list holds the entries of a map");
     evaluator_.run(ExitRule::refuse);
     if (static_cast<Wide>(t_.size()) >= kGap / 2) throw GiveUp{"the formula is too large"};
     Answer answer = roles.front().operation == contents::Operation::construct ? of_constructor()
@@ -205,6 +214,9 @@ class SequenceProver {
 
 SequenceProof prove_sequence(const SequenceTask& task, const Limits& limits) {
   if (task.question.roles.empty()) return {not_covered("it has no role")};
+  if (task.question.entries.value) return {not_covered("it holds the entries of a map")};
+  if (has_recursive_invariant(task.method.program))
+    return {not_covered("its invariant is a recursion that is not a loop")};
   Meter meter(limits);
   SequenceProof proof;
   try {

@@ -8,6 +8,7 @@
 #include <heapsum/unfold/contents.hpp>
 
 #include "bounds/proof_work.hpp"
+#include "by_positions.hpp"
 #include "keeping/on_trees.hpp"
 
 namespace heapsum::check {
@@ -54,9 +55,12 @@ contents::Answer contents_on_trees(const task::Task& task, const unfold::Plan& p
                                 limits_on_trees(task, costs), costs);
 }
 
+/// A list is also a tree, but a statement about its set of keys would not say where an element goes.
 contents::Answer of_provers(const task::Task& task, const contents::Question& question) {
-  contents::Answer answer{AnswerKind::open, {}, "no proof takes this checker"};
-  if (task.program().assumptions.empty() || !question.entries.key) return answer;
+  contents::Answer answer = contents_by_positions(task, question);
+  if (answer.kind != AnswerKind::not_covered || task.program().assumptions.empty() ||
+      !question.entries.key)
+    return answer;
   const auto plan = task::plan_of(task.target);
   return plan ? contents_on_trees(task, plan.value(), question) : answer;
 }

@@ -48,7 +48,7 @@ bool returns_special_value(const std::string& entry) {
 
 contents::Answer contents_by_positions(const task::Task& task, const contents::Question& question) {
   using enum contents::Answer::Kind;
-  if (!pass::kPositions.runs()) return {open, {}, "the proof by positions is turned off"};
+  if (!pass::kPositions.runs()) return {not_covered, {}, "the proof by positions is turned off"};
   if (excludes_inputs(task)) return {not_covered, {}, "it has a contract or an assumption"};
   const auto source = task.target.front_end();
   const syntax::Roles roles = source->roles();

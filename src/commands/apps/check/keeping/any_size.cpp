@@ -23,29 +23,6 @@ namespace {
 
 using OpenOfSize = prover::SizeProof::Open;
 
-ProofWork work_of_positions(const task::Task& task) {
-  constexpr std::uint64_t kSteps = 6'000'000, kSolverWork = 60'000'000, kTimesWork = 8;
-  prover::Limits limits{kSteps, kSolverWork, task.settings.budget.until(task.deadline)};
-  limits.budget.account = nullptr;
-  return {limits, task.settings.budget.max_work.transform(
-                      [&](Work most) { return std::min(most, kSolverWork) * kTimesWork; })};
-}
-
-prover::SizeTask size_task(const task::Task& of, const syntax::Roles& roles,
-                           const report::FrontEnd& source) {
-  const syntax::Program& program = of.program();
-  prover::SizeTask task{.program = program,
-                        .roles = roles,
-                        .has_lawful_elements = task::shown_options(of).has_lawful_elements};
-  task.name_of_variable = [&](const std::string& name) {
-    return program.temporaries.contains(name) ? "" : source.variable_name(name);
-  };
-  task.name_of_field = [&](syntax::FieldOf f) {
-    return syntax::field(program, f).is_ghost ? "" : source.field_name(f.first, f.second);
-  };
-  return task;
-}
-
 bool has_written_recursion(const syntax::Program& program) {
   const syntax::CallGraph code(program);
   std::set<syntax::MethodId> implied;
@@ -130,6 +107,29 @@ void prove_by_positions(const task::Task& task, const unfold::TreeTask& known, K
 }
 
 }  // namespace
+
+ProofWork work_of_positions(const task::Task& task) {
+  constexpr std::uint64_t kSteps = 6'000'000, kSolverWork = 60'000'000, kTimesWork = 8;
+  prover::Limits limits{kSteps, kSolverWork, task.settings.budget.until(task.deadline)};
+  limits.budget.account = nullptr;
+  return {limits, task.settings.budget.max_work.transform(
+                      [&](Work most) { return std::min(most, kSolverWork) * kTimesWork; })};
+}
+
+prover::SizeTask size_task(const task::Task& of, const syntax::Roles& roles,
+                           const report::FrontEnd& source) {
+  const syntax::Program& program = of.program();
+  prover::SizeTask task{.program = program,
+                        .roles = roles,
+                        .has_lawful_elements = task::shown_options(of).has_lawful_elements};
+  task.name_of_variable = [&](const std::string& name) {
+    return program.temporaries.contains(name) ? "" : source.variable_name(name);
+  };
+  task.name_of_field = [&](syntax::FieldOf f) {
+    return syntax::field(program, f).is_ghost ? "" : source.field_name(f.first, f.second);
+  };
+  return task;
+}
 
 report::TrustedFact bound_on_sizes() {
   return {"bounded-sizes", fmt::format("no list or array ever holds more than 2^{} elements",
