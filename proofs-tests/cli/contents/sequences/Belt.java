@@ -19,8 +19,7 @@ public class Belt {
     return true;
   }
 
-  /** @throws NoSuchElementException if it is empty */
-  public long dequeue() {
+  public long dequeue() throws NoSuchElementException {
     if (count == 0) throw new NoSuchElementException();
     long value = cells[head];
     head = (head + 1) % cells.length;
@@ -28,8 +27,7 @@ public class Belt {
     return value;
   }
 
-  /** @throws NoSuchElementException if it is empty */
-  public long peek() {
+  public long peek() throws NoSuchElementException {
     if (count == 0) throw new NoSuchElementException();
     return cells[head];
   }

@@ -53,5 +53,5 @@ public class Lane<T> extends AbstractQueue<T> {
 
   @Override public int size() { return size; }
 
-  @Override public Iterator<T> iterator() { throw new UnsupportedOperationException(); }
+  @Override public Iterator<T> iterator() throws UnsupportedOperationException { throw new UnsupportedOperationException(); }
 }

@@ -11,14 +11,12 @@ public class Spike {
 
   boolean valid() { return cells != null && -1 <= top && top < cells.length; }
 
-  /** @throws IllegalStateException if it is full */
-  public void push(int value) {
+  public void push(int value) throws IllegalStateException {
     if (top == cells.length - 1) throw new IllegalStateException("full");
     cells[++top] = value;
   }
 
-  /** @throws IllegalStateException if it is empty */
-  public int pop() {
+  public int pop() throws IllegalStateException {
     if (top < 0) throw new IllegalStateException("empty");
     return cells[top--];
   }

@@ -102,7 +102,7 @@ class Evaluator {
   Value invoke(State& s, syntax::ExprId at, const syntax::Invoke& e, std::vector<Value> values);
   [[nodiscard]] const Evaluation& result() const { return result_; }
   Terms& terms() { return t_; }
-  Numbers& numbers() { return numbers_; }
+  [[nodiscard]] const Numbers& numbers() const { return numbers_; }
   [[nodiscard]] bool has_abstract_models() const { return static_cast<bool>(library_); }
   /// Returns more facts about the quantifiers that the model passes.
   std::vector<Term> instances(const Houdini::Model& model) { return quantifiers_.instances(model); }

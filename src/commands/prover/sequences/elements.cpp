@@ -134,10 +134,7 @@ std::optional<Term> Searches::by_equals(Typed sought) {
 
 std::vector<Found> Searches::occurrences(Typed sought, From from) {
   const syntax::Type type = layout_.type;
-  if (type.is_floating() && type == sought.type) {
-    Numbers& numbers = evaluator_.numbers();
-    return {{position_of(numbers.equal(type, element_.term, sought.value.term), from), "=="}};
-  }
+  // Equal floats need not have the same bits.
   if (type.is_floating() || sought.type.is_floating()) return {};
   const Term is_same = is_same_value(c_, {}, sought, {element_, type});
   if (!type.is_reference() || !sought.type.is_reference()) return {{position_of(is_same, from)}};

@@ -31,7 +31,7 @@ class StatementProof {
     while (take_one(left, Classes::one) || take_one(left, Classes::any)) {}
     for (const Case& one : left)
       if (one.is == Case::Is::required && !is_refuted(one.when))
-        return open(0, "it is not proved to refuse, and change nothing, if " + one.text);
+        return open(0, "it is not proved to refuse, and change no element, if " + one.text);
     for (const MethodExits::Throw& thrown : exits_.throws)
       if (!is_refuted(thrown.when))
         return open(1, thrown.name + " may be thrown in a case that the operation does not have");
@@ -71,7 +71,7 @@ class StatementProof {
     return found == results.end() ? nullptr : &*found;
   }
 
-  /// Returns what the method does in the case, after "it changes nothing".
+  /// Returns what the method does in the case, after "it changes no element".
   std::optional<Result> behaviour_in(const Case& one, Classes classes) {
     std::set<std::string> names;
     for (const MethodExits::Throw& thrown : exits_.throws) {
@@ -97,7 +97,7 @@ class StatementProof {
   bool take_one(std::vector<Case>& cases, Classes classes) {
     for (auto one = cases.begin(); one != cases.end(); ++one)
       if (const std::optional<Result> behaviour = behaviour_in(*one, classes)) {
-        clauses_ += fmt::format("; {} if {}, it changes nothing{}", clauses_.empty() ? "but" : "else",
+        clauses_ += fmt::format("; {} if {}, it changes no element{}", clauses_.empty() ? "but" : "else",
                                 one->text, behaviour->text);
         conventions_.insert_range(behaviour->conventions);
         rest_ = t_.both(rest_, t_.no(one->when));

@@ -2,7 +2,6 @@
 #include "statements.hpp"
 
 #include <algorithm>
-#include <bit>
 #include <ranges>
 #include <utility>
 
@@ -20,14 +19,6 @@ enum class Side : std::uint8_t { front, back };
 
 const char* name_of_side(Side side) { return side == Side::front ? "the front" : "the back"; }
 Side opposite_of(Side side) { return side == Side::front ? Side::back : Side::front; }
-
-std::string number_as_text(Wide n, syntax::Type type) {
-  if (type.kind == syntax::Type::Kind::double_number)
-    return fmt::format("{}", std::bit_cast<double>(static_cast<std::int64_t>(n)));
-  if (type.kind == syntax::Type::Kind::float_number)
-    return fmt::format("{}", std::bit_cast<float>(static_cast<std::int32_t>(n)));
-  return fmt::format("{}", static_cast<std::int64_t>(n));
-}
 
 class StatementsOfRole {
  public:
@@ -125,8 +116,10 @@ class StatementsOfRole {
   /// Adds the results that only say that the method has done its work.
   [[nodiscard]] Results or_success(Results all = {}) const {
     if (!role_.has_result) return Results(1);
+    const syntax::Type type = call_.result.type;
+    if (!all.empty() && type == layout_.type) return all;
     all.push_back({"true", returns_truth(kTrue)});
-    if (!is_of_jdk() && call_.result.type.is_reference())
+    if (!is_of_jdk() && type.is_reference() && !c_.task.method.roles.element_types.contains(type.of))
       all.push_back({"this", t_.equal(call_.result.value.term, c_.object.term)});
     return all;
   }
@@ -140,11 +133,11 @@ class StatementsOfRole {
     if (!role_.has_result || type.kind == syntax::Type::Kind::boolean) return failure();
     if (type.is_reference()) return {{"null", t_.equal(value.term, kZero), {{choice, "null"}}}};
     Results all;
-    for (const Term one : t_.cases_of(value.term))
-      if (const Wide n = t_[one].constant;
-          t_.is_constant(one) && n < below && (!is_of_jdk() || n == -1))
-        all.push_back(
-            {number_as_text(n, type), t_.equal(value.term, one), {{choice, number_as_text(n, type)}}});
+    for (const Term one : t_.cases_of(value.term)) {
+      const auto n = static_cast<std::int64_t>(t_[one].constant);
+      if (!t_.is_constant(one) || n >= below || (is_of_jdk() && n != -1)) continue;
+      all.push_back({std::to_string(n), t_.equal(value.term, one), {{choice, std::to_string(n)}}});
+    }
     return all;
   }
 
@@ -183,7 +176,7 @@ class StatementsOfRole {
 
   /// `where` names a position, or the element that is there.
   [[nodiscard]] Statement at(Edit::Kind kind, Term index, const std::string& where) const {
-    Statement s{.effect = "changes nothing", .edit = {kind, index}};
+    Statement s{.effect = "changes no element", .edit = {kind, index}};
     if (kind == Edit::Kind::none) {
       s.results = {element_at(index, "the element at " + where)};
       return s;
@@ -232,12 +225,9 @@ class StatementsOfRole {
     if (!takes(kind == Edit::Kind::insert ? "E" : "")) return;
     const contents::Operation operation = role_.operation;
     const bool is_adding = kind == Edit::Kind::insert && operation != push;
-    const bool is_of_queue = operation == enqueue || operation == dequeue ||
-                             (role_.interface == "Queue" && operation != push);
-    const bool has_named_ends = role_.interface == "List" || role_.interface == "Deque";
+    const bool is_of_queue = operation == enqueue || operation == dequeue;
     const Side usual = is_adding ? Side::back : Side::front;
     for (const Side side : {usual, opposite_of(usual)}) {
-      if (has_named_ends && side != usual) break;
       contents::Conventions& conventions = all_.emplace_back(at_end(kind, side)).conventions;
       if (is_adding || is_of_queue)
         conventions[kAddedAt] = name_of_side(is_adding ? side : opposite_of(side));
@@ -250,15 +240,14 @@ class StatementsOfRole {
     using Copies = contents::Role::Copies;
     if (!takes("E")) return;
     const Typed x = argument('E');
-    if (role_.interface != "List" && role_.interface != "Deque" && is_whole_number(x.type) &&
-        searches_.order() != Searches::Order::none)
+    if (is_whole_number(x.type) && searches_.order() != Searches::Order::none)
       for (const auto among : {Searches::Among::before_equals, Searches::Among::after_equals})
         all_.push_back(at(Edit::Kind::insert, searches_.place_of(x.value.term, among),
                           searches_.order() == Searches::Order::rising
                               ? "its place in the rising order"
                               : "its place in the falling order"));
     at_either_end(Edit::Kind::insert);
-    const bool is_set = role_.copies == Copies::one || role_.interface.ends_with("Set");
+    const bool is_set = role_.copies == Copies::one;
     if (!is_set && (role_.copies == Copies::many || is_of_jdk())) return;
     const std::vector<Statement> plain = is_set ? std::exchange(all_, {}) : all_;
     for (const Found& found : occurrences(Searches::From::front))
@@ -328,12 +317,12 @@ class StatementsOfRole {
         add_lookup(std::move(s), found, missing);
       };
       if (operation == contains)
-        add_lookup({.effect = "changes nothing",
+        add_lookup({.effect = "changes no element",
                     .results = {{"whether some element equals " + name('E'),
                                  returns_truth(t_.less(p, n_))}}},
                    found, failure());
       else if (operation == find)
-        add_with({.effect = "changes nothing", .results = {element_at(p, which)}},
+        add_with({.effect = "changes no element", .results = {element_at(p, which)}},
                  no_value(kNoElement));
       else if (operation == remove)
         add_with({fmt::format("removes {}, keeps the others in order", which),
@@ -342,7 +331,7 @@ class StatementsOfRole {
                  no_value(kNoElement));
       else
         for (const Wide first : first_indices())
-          add_with({.effect = "changes nothing",
+          add_with({.effect = "changes no element",
                     .results = {{fmt::format("the position (from {}) of {}", first, which),
                                  returns_number(t_.sum(p, t_.number(first)))}},
                     .conventions = {{kFirstIndex, fmt::format("{}", first)},
@@ -356,7 +345,7 @@ class StatementsOfRole {
   }
 
   void of_length(Result result) {
-    if (takes("")) all_.push_back({"changes nothing", {}, {std::move(result)}});
+    if (takes("")) all_.push_back({"changes no element", {}, {std::move(result)}});
   }
 
   const contents::Role& role_;
