@@ -66,7 +66,8 @@ TEST_P(Sequences, NoFaultPasses) {
     ASSERT_NE(at, std::string::npos) << rows[i][3];
     source.replace(at, rows[i][3].size(), rows[i].at(4));
     const std::string twin = fmt::format("{}{}", name, i);
-    classes.write(twin + ".java", std::regex_replace(source, std::regex("\\b" + name + "\\b"), twin));
+    classes.write(twin + ".java",
+                  std::regex_replace(source, std::regex("\\b" + name + "\\b"), twin));
   }
   ASSERT_EQ(classes.run("javac -g *.java").exit_code, 0);
   for (std::size_t i = 0; i < rows.size(); ++i) {

@@ -3,8 +3,13 @@ import java.util.NoSuchElementException;
 
 /** A bounded queue in a ring buffer. */
 public class Belt {
-  private final long[] cells = new long[16];
+  private final long[] cells;
   private int head, tail, count;
+
+  public Belt(int capacity) {
+    if (capacity < 1 || capacity > 1 << 20) throw new IllegalArgumentException("capacity");
+    cells = new long[capacity];
+  }
 
   boolean valid() {
     return cells != null && cells.length <= 1 << 20 && 0 <= head && head < cells.length && 0 <= count && count <= cells.length

@@ -31,5 +31,12 @@ public class Rising {
     return false;
   }
 
+  public int removeMin() {
+    if (isEmpty()) return Integer.MAX_VALUE;
+    Node least = head.next;
+    head.next = least.next;
+    return least.value;
+  }
+
   public boolean isEmpty() { return head.next == tail; }
 }

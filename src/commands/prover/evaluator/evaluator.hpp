@@ -39,7 +39,7 @@ struct Evaluation {
     std::vector<Term>
         measures{};  // of the depth of a recursion: the guesses of which each excludes it
     Term dereferenced = kNoTerm;  // by a null dereference
-    Logs heap{};     // that a run-time error or an exception leaves, in a proof by positions
+    Logs heap{};  // that a run-time error or an exception leaves, in a proof by positions
   };
   struct Loop {
     syntax::ExprId head;

@@ -59,11 +59,10 @@ void bound_counters(const State& s, Value object, syntax::ClassId of, Positions&
   // An index that always has a cell delimits no elements on its own.
   const auto delimits = [&](Term counter, Term length) {
     const Term has_cell = t.both(t.at_most(kZero, counter), t.less(counter, length));
-    return counts_in(counter, length) &&
-           (!p.solver.refutes(t.both(is_valid, t.no(has_cell))) ||
-            std::ranges::any_of(numbers, [&](Term other) {
-              return other != counter && counts_in(other, length);
-            }));
+    return counts_in(counter, length) && (!p.solver.refutes(t.both(is_valid, t.no(has_cell))) ||
+                                          std::ranges::any_of(numbers, [&](Term other) {
+                                            return other != counter && counts_in(other, length);
+                                          }));
   };
   for (const Term counter : counters)
     if (std::ranges::any_of(lengths, std::bind_front(delimits, counter)))

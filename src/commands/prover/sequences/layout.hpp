@@ -31,8 +31,8 @@ struct Layout {
     std::string name;
   };
   /// Returns conditions of which each holds if the object in this heap lacks the edited sequence. So one refutation is a proof.
-  using Mismatches = std::function<std::vector<Term>(const Layout&, const Logs& heap, Value object,
-                                                     const Edit&)>;
+  using Mismatches =
+      std::function<std::vector<Term>(const Layout&, const Logs& heap, Value object, const Edit&)>;
 
   std::string name;  // it continues "the elements are"
   syntax::Type type;

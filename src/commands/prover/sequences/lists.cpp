@@ -70,8 +70,8 @@ struct LinkedNodes {
         t.both(t.equal(next(heap, here), node(t.sum(i, t.number(1)))), t.no(t.equal(here, last)));
     const Term has_node =
         t.both(t.no(t.equal(here, kZero)), t.implies(t.less(i, final_position), goes_on));
-    const Term has_all = t.both(t.both(t.equal(head, node(kZero)), ends),
-                                t.implies(t.less(i, n), has_node));
+    const Term has_all =
+        t.both(t.both(t.equal(head, node(kZero)), ends), t.implies(t.less(i, n), has_node));
     return t.choice(t.equal(n, kZero), t.equal(head, kZero), has_all);
   }
 
@@ -103,8 +103,8 @@ struct LinkedNodes {
                             : before > 0        ? ", without the first node"
                             : after > 0         ? ", without the last node"
                                                 : "";
-    return {fmt::format("the field {} along {} from {}{}", c.task.question.entries.shown, c.name_of(link), start,
-                        sentinels),
+    return {fmt::format("the field {} along {} from {}{}", c.task.question.entries.shown,
+                        c.name_of(link), start, sentinels),
             c.type_of(key),
             {c.column(root), c.column(link), c.column(key)},
             t.sum(count(), t.number(-before - after)),
@@ -173,8 +173,8 @@ std::optional<LinkedNodes> list_of(Container& c, const Walk& walk, syntax::Field
     if (!list.starts_after_root && walk.root.term != c.initial(root)) continue;
     const LinkedNodes::Nodes nodes = std::bind_front(&LinkedNodes::at, &list);
     // A walk through a getter need not follow the field.
-    if (!walk.link.getter || c.always(list.are_linked({}, list.first({}, c.object), nodes,
-                                                      list.count(), c.any_index())))
+    if (!walk.link.getter ||
+        c.always(list.are_linked({}, list.first({}, c.object), nodes, list.count(), c.any_index())))
       return list;
   }
   return {};

@@ -23,10 +23,13 @@ Answer not_covered(std::string reason) {
   return {.kind = Answer::Kind::not_covered, .sentence = std::move(reason)};
 }
 
-bool has_recursive_invariant(const syntax::Program& program) {
+/// The invariant recurses other than by tail calls, or keeps the objects of a list in their order.
+bool has_invariant_of_tree(const SequenceTask& task) {
+  const syntax::Program& program = task.method.program;
   const syntax::CallGraph code(program);
   return std::ranges::any_of(syntax::invariant_methods(program), [&](syntax::MethodId invariant) {
     return std::ranges::any_of(code.reached(program[invariant].body), [&](syntax::MethodId m) {
+      if (task.question.entries.key && task.method.roles.orderings.contains(m)) return true;
       return !program[m].is_library && code.is_recursive(m) && tail_calls_of(program, m).empty();
     });
   });
@@ -44,8 +47,8 @@ class SequenceProver {
     const std::vector<contents::Role>& roles = task_.question.roles;
     evaluator_.run(ExitRule::refuse);
     if (static_cast<Wide>(t_.size()) >= kGap / 2) throw GiveUp{"the formula is too large"};
-    Answer answer = roles.front().operation == contents::Operation::construct ? of_constructor()
-                                                                               : of_method();
+    Answer answer =
+        roles.front().operation == contents::Operation::construct ? of_constructor() : of_method();
     if (answer.kind != Answer::Kind::proved) answer.operation = roles.front().operation;
     answer.needs_bound = p_.shared.solver.needs_bound();
     return answer;
@@ -106,8 +109,8 @@ class SequenceProver {
     for (const syntax::ExprId assertion : program_.keeping.assertions) {
       const syntax::Invoke& call = syntax::invariant_call(program_, assertion);
       if (call.arguments.size() != (call.of_class ? 1U : 0U) ||
-          !syntax::is_subclass(
-              program_, of, program_[call.of_class ? call.arguments[0] : call.object].type.of))
+          !syntax::is_subclass(program_, of,
+                               program_[call.of_class ? call.arguments[0] : call.object].type.of))
         continue;
       const Value holds = evaluator_.invoke(
           s, assertion, call, call.of_class ? std::vector{Value{}, object} : std::vector{object});
@@ -129,9 +132,10 @@ class SequenceProver {
     const std::set thrown(std::from_range,
                           ends->throws | std::views::transform(&MethodExits::Throw::name));
     const std::string sentence =
-        thrown.empty() ? "it makes an object without elements"
-                       : fmt::format("it makes an object without elements, or throws {} and makes none",
-                                     fmt::join(thrown, " or "));
+        thrown.empty()
+            ? "it makes an object without elements"
+            : fmt::format("it makes an object without elements, or throws {} and makes none",
+                          fmt::join(thrown, " or "));
     for (const Layout& layout : layouts)
       if (std::ranges::any_of(
               layout.mismatches(layout, ends->heap, made, {Edit::Kind::clear}),
@@ -179,7 +183,7 @@ class SequenceProver {
     const auto ends = exits();
     if (!ends) return {.sentence = ends.error()};
     const Call call = call_of(*ends);
-    Answer answer = not_covered("its role has no statement about a sequence");
+    Answer answer{.sentence = "no statement about its sequence fits it"};
     for (const contents::Role& role : task_.question.roles) {
       for (const Layout& layout : layouts) {
         Searches searches(c, layout, evaluator_, p_.admitted.logs);
@@ -215,8 +219,8 @@ class SequenceProver {
 SequenceProof prove_sequence(const SequenceTask& task, const Limits& limits) {
   if (task.question.roles.empty()) return {not_covered("it has no role")};
   if (task.question.entries.value) return {not_covered("it holds the entries of a map")};
-  if (has_recursive_invariant(task.method.program))
-    return {not_covered("its invariant is a recursion that is not a loop")};
+  if (has_invariant_of_tree(task))
+    return {not_covered("its invariant recurses, or orders objects")};
   Meter meter(limits);
   SequenceProof proof;
   try {

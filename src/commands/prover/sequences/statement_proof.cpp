@@ -28,7 +28,8 @@ class StatementProof {
     };
     std::vector<Case> left = s_.cases;
     // A case that overlaps another one has a single class once that is taken.
-    while (take_one(left, Classes::one) || take_one(left, Classes::any)) {}
+    while (take_one(left, Classes::one) || take_one(left, Classes::any)) {
+    }
     for (const Case& one : left)
       if (one.is == Case::Is::required && !is_refuted(one.when))
         return open(0, "it is not proved to refuse, and change no element, if " + one.text);
@@ -66,7 +67,8 @@ class StatementProof {
 
   const Result* result_among(const std::vector<Result>& results, Term when) {
     const auto found = std::ranges::find_if(results, [&](const Result& r) {
-      return r.holds != kFalse && is_refuted(t_.both(t_.both(when, exits_.returns), t_.no(r.holds)));
+      return r.holds != kFalse &&
+             is_refuted(t_.both(t_.both(when, exits_.returns), t_.no(r.holds)));
     });
     return found == results.end() ? nullptr : &*found;
   }
@@ -97,8 +99,8 @@ class StatementProof {
   bool take_one(std::vector<Case>& cases, Classes classes) {
     for (auto one = cases.begin(); one != cases.end(); ++one)
       if (const std::optional<Result> behaviour = behaviour_in(*one, classes)) {
-        clauses_ += fmt::format("; {} if {}, it changes no element{}", clauses_.empty() ? "but" : "else",
-                                one->text, behaviour->text);
+        clauses_ += fmt::format("; {} if {}, it changes no element{}",
+                                clauses_.empty() ? "but" : "else", one->text, behaviour->text);
         conventions_.insert_range(behaviour->conventions);
         rest_ = t_.both(rest_, t_.no(one->when));
         cases.erase(one);

@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "results.hpp"
+
 namespace heapsum::prover {
 
 namespace {
@@ -44,6 +46,10 @@ class StatementsOfRole {
       case remove_last: at_named_end(Does::erase, Side::back); break;
       case get_first: at_named_end(Does::none, Side::front); break;
       case get_last: at_named_end(Does::none, Side::back); break;
+      case remove_min: at_extreme(Does::erase, Searches::Order::rising); break;
+      case remove_max: at_extreme(Does::erase, Searches::Order::falling); break;
+      case min: at_extreme(Does::none, Searches::Order::rising); break;
+      case max: at_extreme(Does::none, Searches::Order::falling); break;
       case add_at: at_index(Does::insert); break;
       case set_at: at_index(Does::replace); break;
       case remove_at: at_index(Does::erase); break;
@@ -53,22 +59,16 @@ class StatementsOfRole {
       case remove:
       case contains:
       case find: add_lookups(); break;
-      case reverse:
-        of_whole("reverses the order of the elements", Does::reverse);
-        break;
+      case reverse: of_whole("reverses the order of the elements", Does::reverse); break;
       case clear: of_whole("removes all elements", Does::clear); break;
-      case size: of_length({"the number of elements", returns_number(n_)}); break;
-      case is_empty: of_length({"whether there is no element", returns_truth(is_empty_)}); break;
+      case size: of_length({"the number of elements", returns_.number(n_)}); break;
+      case is_empty: of_length({"whether there is no element", returns_.truth(is_empty_)}); break;
       case none:
       case construct:
       case put:
       case insert:
       case put_if_absent:
       case get:
-      case remove_min:
-      case remove_max:
-      case min:
-      case max:
       case floor:
       case ceiling: break;
     }
@@ -78,7 +78,7 @@ class StatementsOfRole {
  private:
   using Result = Statement::Result;
   using Case = Statement::Case;
-  using Results = std::vector<Result>;
+  using Results = ResultsOfCall::Results;
 
   /// Each parameter occurs in the statement.
   [[nodiscard]] bool takes(std::string_view letters) const {
@@ -99,48 +99,6 @@ class StatementsOfRole {
     return is_of_jdk() ? std::vector<Wide>{0} : std::vector<Wide>{0, 1};
   }
 
-  // Results.
-
-  [[nodiscard]] Term returns(Typed value) const {
-    return role_.has_result ? is_same_value(c_, call_.heap, call_.result, value) : kFalse;
-  }
-  [[nodiscard]] Term returns_number(Term n) const {
-    return returns({{n}, {syntax::Type::Kind::integer}});
-  }
-  [[nodiscard]] Term returns_truth(Term truth) const {
-    return returns({{truth}, {syntax::Type::Kind::boolean}});
-  }
-  [[nodiscard]] Result element_at(Term index, std::string text) const {
-    return {std::move(text), returns({layout_.element(index), layout_.type})};
-  }
-  /// Adds the results that only say that the method has done its work.
-  [[nodiscard]] Results or_success(Results all = {}) const {
-    if (!role_.has_result) return Results(1);
-    const syntax::Type type = call_.result.type;
-    if (!all.empty() && type == layout_.type) return all;
-    all.push_back({"true", returns_truth(kTrue)});
-    if (!is_of_jdk() && type.is_reference() && !c_.task.method.roles.element_types.contains(type.of))
-      all.push_back({"this", t_.equal(call_.result.value.term, c_.object.term)});
-    return all;
-  }
-  [[nodiscard]] Results failure() const {
-    if (!role_.has_result) return Results(1);
-    return {{"false", returns_truth(kFalse)}};
-  }
-  /// Returns the results that stand for no element or index. `below` is the least number that cannot.
-  [[nodiscard]] Results no_value(const char* choice, Wide below = kMostSteps) const {
-    const auto [value, type] = call_.result;
-    if (!role_.has_result || type.kind == syntax::Type::Kind::boolean) return failure();
-    if (type.is_reference()) return {{"null", t_.equal(value.term, kZero), {{choice, "null"}}}};
-    Results all;
-    for (const Term one : t_.cases_of(value.term)) {
-      const auto n = static_cast<std::int64_t>(t_[one].constant);
-      if (!t_.is_constant(one) || n >= below || (is_of_jdk() && n != -1)) continue;
-      all.push_back({std::to_string(n), t_.equal(value.term, one), {{choice, std::to_string(n)}}});
-    }
-    return all;
-  }
-
   // Cases.
 
   /// Under java.util, the name of the method decides between a throw and a special value.
@@ -152,7 +110,7 @@ class StatementsOfRole {
   }
 
   void add_cases_of_storing(Statement& s) const {
-    const Results refused = role_.has_result ? failure() : Results{};
+    const Results refused = role_.has_result ? returns_.failure() : Results{};
     if (const Typed x = argument('E'); x.type.is_reference()) {
       s.may_be_null = x.value.term;
       s.cases.push_back({name('E') + " is null", t_.equal(x.value.term, kZero), Case::Is::of_null,
@@ -178,12 +136,12 @@ class StatementsOfRole {
   [[nodiscard]] Statement at(Edit::Kind kind, Term index, const std::string& where) const {
     Statement s{.effect = "changes no element", .edit = {kind, index}};
     if (kind == Edit::Kind::none) {
-      s.results = {element_at(index, "the element at " + where)};
+      s.results = {returns_.element_at(index, "the element at " + where)};
       return s;
     }
     if (kind == Edit::Kind::erase) {
       s.effect = fmt::format("removes the element at {}, keeps the others in order", where);
-      s.results = or_success({element_at(index, "that element")});
+      s.results = returns_.or_success({returns_.element_at(index, "that element")});
       return s;
     }
     const Typed x = argument('E');
@@ -191,26 +149,28 @@ class StatementsOfRole {
       return is_same_value(c, heap, x, {stored, type});
     };
     if (kind == Edit::Kind::replace) {
-      s.effect = fmt::format("replaces the element at {} by {}, keeps the others", where, name('E'));
-      s.results = or_success({element_at(index, "the old element")});
+      s.effect =
+          fmt::format("replaces the element at {} by {}, keeps the others", where, name('E'));
+      s.results = returns_.or_success({returns_.element_at(index, "the old element")});
     } else {
-      s.effect = fmt::format("inserts {} at {}, keeps the other elements in order", name('E'), where);
-      s.results = or_success();
-      if (!is_of_jdk()) s.results.push_back({name('E'), returns(x)});
+      s.effect =
+          fmt::format("inserts {} at {}, keeps the other elements in order", name('E'), where);
+      s.results = returns_.or_success();
+      if (!is_of_jdk()) s.results.push_back({name('E'), returns_.value(x)});
     }
     add_cases_of_storing(s);
     return s;
   }
 
-  [[nodiscard]] Statement at_end(Edit::Kind kind, Side side) const {
+  [[nodiscard]] Statement at_end(Edit::Kind kind, Side side, const std::string& note = {}) const {
     const Term back = kind == Edit::Kind::insert ? n_ : t_.sum(n_, t_.number(-1));
-    Statement s = at(kind, side == Side::front ? kZero : back, name_of_side(side));
+    Statement s = at(kind, side == Side::front ? kZero : back, name_of_side(side) + note);
     if (kind != Edit::Kind::insert)
       s.cases.push_back(refusal({.text = "there is no element",
                                  .when = is_empty_,
                                  .is = Case::Is::required,
                                  .thrown = prescribed("NoSuchElementException")},
-                                no_value(kNoElement)));
+                                returns_.no_value(kNoElement)));
     return s;
   }
 
@@ -218,6 +178,13 @@ class StatementsOfRole {
   void at_named_end(Edit::Kind kind, Side side) {
     if (takes(kind == Edit::Kind::insert ? "E" : ""))
       all_.emplace_back(at_end(kind, side)).conventions = {{kAddedAt, name_of_side(Side::back)}};
+  }
+
+  /// `first_in` is the order that has the wanted element at the front.
+  void at_extreme(Edit::Kind kind, Searches::Order first_in) {
+    if (takes("") && searches_.order() != Searches::Order::none)
+      all_.push_back(at_end(kind, searches_.order() == first_in ? Side::front : Side::back,
+                            first_in == Searches::Order::rising ? " (the least)" : " (the greatest)"));
   }
 
   void at_either_end(Edit::Kind kind) {
@@ -252,8 +219,9 @@ class StatementsOfRole {
     const std::vector<Statement> plain = is_set ? std::exchange(all_, {}) : all_;
     for (const Found& found : occurrences(Searches::From::front))
       for (Statement s : plain) {
-        s.cases.insert(s.cases.begin(), {"an element equals " + name('E'), t_.less(found.position, n_),
-                                         Case::Is::required, failure(), !is_of_jdk()});
+        s.cases.insert(s.cases.begin(),
+                       {"an element equals " + name('E'), t_.less(found.position, n_),
+                        Case::Is::required, returns_.failure(), !is_of_jdk()});
         s.compared_by = found.compared_by;
         if (s.conventions.contains(kAddedAt)) s.conventions[kAddedAt] += ", unless it is there";
         all_.push_back(std::move(s));
@@ -269,14 +237,18 @@ class StatementsOfRole {
       Statement s = at(kind, index, fmt::format("position {} (from {})", name('I'), first));
       s.cases.insert(
           s.cases.begin(),
-          refusal({.text = fmt::format("{} is not between {} and the number of elements{}", name('I'),
-                                       first, beyond == 0 ? "" : beyond < 0 ? " - 1" : " + 1"),
+          refusal({.text = fmt::format("{} is not between {} and the number of elements{}",
+                                       name('I'), first,
+                                       beyond == 0  ? ""
+                                       : beyond < 0 ? " - 1"
+                                                    : " + 1"),
                    .when = t_.no(t_.between(t_.number(first), argument('I').value.term,
                                             t_.sum(n_, t_.number(beyond)))),
                    .is = Case::Is::required,
                    .thrown = prescribed("IndexOutOfBoundsException")},
-                  no_value(kNoElement)));
-      s.conventions = {{kFirstIndex, fmt::format("{}", first)}, {kAddedAt, name_of_side(Side::back)}};
+                  returns_.no_value(kNoElement)));
+      s.conventions = {{kFirstIndex, fmt::format("{}", first)},
+                       {kAddedAt, name_of_side(Side::back)}};
       all_.push_back(std::move(s));
     }
   }
@@ -298,7 +270,11 @@ class StatementsOfRole {
       s.cases.insert(s.cases.begin(),
                      {{name('E') + " is null", is_null, Case::Is::of_null, denials, true, thrown},
                       {name('E') + " is null and there is some element",
-                       t_.both(is_null, t_.no(is_empty_)), Case::Is::of_null, {}, true, thrown}});
+                       t_.both(is_null, t_.no(is_empty_)),
+                       Case::Is::of_null,
+                       {},
+                       true,
+                       thrown}});
     }
     all_.push_back(std::move(s));
   }
@@ -313,35 +289,36 @@ class StatementsOfRole {
     for (const Found& found : occurrences(is_last ? Searches::From::back : Searches::From::front)) {
       const Term p = found.position;
       const auto add_with = [&](Statement s, const Results& missing) {
-        s.cases = {{"no element equals " + name('E'), t_.equal(p, n_), Case::Is::required, missing, !is_of_jdk()}};
+        s.cases = {{"no element equals " + name('E'), t_.equal(p, n_), Case::Is::required, missing,
+                    !is_of_jdk()}};
         add_lookup(std::move(s), found, missing);
       };
       if (operation == contains)
         add_lookup({.effect = "changes no element",
                     .results = {{"whether some element equals " + name('E'),
-                                 returns_truth(t_.less(p, n_))}}},
-                   found, failure());
+                                 returns_.truth(t_.less(p, n_))}}},
+                   found, returns_.failure());
       else if (operation == find)
-        add_with({.effect = "changes no element", .results = {element_at(p, which)}},
-                 no_value(kNoElement));
+        add_with({.effect = "changes no element", .results = {returns_.element_at(p, which)}},
+                 returns_.no_value(kNoElement));
       else if (operation == remove)
         add_with({fmt::format("removes {}, keeps the others in order", which),
                   {Edit::Kind::erase, p},
-                  or_success({element_at(p, "that element")})},
-                 no_value(kNoElement));
+                  returns_.or_success({returns_.element_at(p, "that element")})},
+                 returns_.no_value(kNoElement));
       else
         for (const Wide first : first_indices())
           add_with({.effect = "changes no element",
                     .results = {{fmt::format("the position (from {}) of {}", first, which),
-                                 returns_number(t_.sum(p, t_.number(first)))}},
+                                 returns_.number(t_.sum(p, t_.number(first)))}},
                     .conventions = {{kFirstIndex, fmt::format("{}", first)},
                                     {kAddedAt, name_of_side(Side::back)}}},
-                   no_value(kNoIndex, first));
+                   returns_.no_value(kNoIndex, first));
     }
   }
 
   void of_whole(std::string effect, Edit::Kind kind) {
-    if (takes("")) all_.push_back({std::move(effect), {kind}, or_success()});
+    if (takes("")) all_.push_back({std::move(effect), {kind}, returns_.or_success()});
   }
 
   void of_length(Result result) {
@@ -353,6 +330,7 @@ class StatementsOfRole {
   const Layout& layout_;
   Container& c_;
   Searches& searches_;
+  const ResultsOfCall returns_{role_, call_, layout_, c_};
   Terms& t_ = c_.t;
   const Term n_ = layout_.length, is_empty_ = t_.equal(n_, kZero);
   std::vector<Statement> all_;
