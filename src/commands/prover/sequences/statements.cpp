@@ -183,8 +183,9 @@ class StatementsOfRole {
   /// `first_in` is the order that has the wanted element at the front.
   void at_extreme(Edit::Kind kind, Searches::Order first_in) {
     if (takes("") && searches_.order() != Searches::Order::none)
-      all_.push_back(at_end(kind, searches_.order() == first_in ? Side::front : Side::back,
-                            first_in == Searches::Order::rising ? " (the least)" : " (the greatest)"));
+      all_.push_back(
+          at_end(kind, searches_.order() == first_in ? Side::front : Side::back,
+                 first_in == Searches::Order::rising ? " (the least)" : " (the greatest)"));
   }
 
   void at_either_end(Edit::Kind kind) {
