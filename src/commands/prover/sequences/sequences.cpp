@@ -190,6 +190,11 @@ class SequenceProver {
         for (const Statement& statement : statements_of(role, call, layout, c, searches)) {
           auto proof = proved(statement, *ends, layout, c);
           if (proof) {
+            if (const std::size_t e = role.parameters.find('E');
+                e < call.arguments.size() && layout.type.is_reference() &&
+                !call.arguments[e].type.is_reference())
+              proof->conventions["a box holds the type"] =
+                  program_[program_.entry].parameters[e].type.name;
             add(*std::move(proof), layout, role.operation, answer);
             break;
           }

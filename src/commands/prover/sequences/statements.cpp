@@ -256,7 +256,10 @@ class StatementsOfRole {
 
   std::vector<Found> occurrences(Searches::From from) {
     std::vector<Found> all = searches_.occurrences(argument('E'), from);
-    if (is_of_jdk()) std::erase_if(all, [](const Found& one) { return one.compared_by == "=="; });
+    // A comparison that never holds would make any denial right.
+    std::erase_if(all, [&](const Found& one) {
+      return (is_of_jdk() && one.compared_by == "==") || c_.always(t_.equal(one.position, n_));
+    });
     return all;
   }
 
