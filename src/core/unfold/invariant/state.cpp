@@ -27,6 +27,19 @@ Expr either_guard(const Logic& logic, const Expr& a, const Expr& b) {
   return are_sides ? Expr(a.arg(0)) : logic.either(a, b);
 }
 
+/// Returns a condition that the guard implies, and that is the same as the guard in this state. A value that is chosen by it does
+/// not depend on the tests that came before the branch, such as those of a bound before the maximum of two heights.
+Expr relative_to(const Logic& logic, const State& state, const Expr& guard, ExprMap<Expr>& images) {
+  if (is_among(state.known, guard)) return logic.yes;
+  if (const auto known = images.find(guard); known != images.end()) return known->second;
+  const bool has_cases = kind_of(guard) == Z3_OP_OR;
+  Exprs parts = has_cases ? operands_of(guard) : Exprs{};
+  if (!has_cases) add_literals(logic, guard, parts);
+  if (is(parts[0], guard)) return guard;
+  for (Expr& part : parts) part = relative_to(logic, state, part, images);
+  return images.emplace(guard, has_cases ? logic.any(parts) : logic.all(parts)).first->second;
+}
+
 }  // namespace
 
 Expr State::simplified(const Logic& logic, const Expr& condition) const {
@@ -44,6 +57,7 @@ Valued merged(const Logic& logic, const Expr& first, Valued a, const Valued& b) 
   if (is(a.state.guard, logic.no)) return b;
   a.state.guard = either_guard(logic, a.state.guard, b.state.guard);
   std::erase_if(a.state.known, [&](const Expr& e) { return !is_among(b.state.known, e); });
+  if (kind_of(a.state.guard) == Z3_OP_OR) a.state.known.push_back(a.state.guard);
   for (std::size_t i = 0; i < a.state.locals.size(); ++i) {
     std::optional<Expr>& own = a.state.locals[i];
     if (const std::optional<Expr>& other = b.state.locals[i])
@@ -59,12 +73,8 @@ Valued merged(const Logic& logic, const Expr& first, Valued a, const Valued& b) 
 Valued merged(const Logic& logic, const std::vector<Valued>& all) {
   Valued rest = all.back();
   for (std::size_t i = all.size() - 1; i-- > 0;) {
-    // What both know need not be tested.
-    Exprs own;
-    const Expr& guard = all[i].state.guard;
-    add_literals(logic, guard, own);
-    std::erase_if(own, [&](const Expr& e) { return is_among(rest.state.known, e); });
-    rest = merged(logic, logic.all(own), all[i], rest);
+    ExprMap<Expr> images;
+    rest = merged(logic, relative_to(logic, rest.state, all[i].state.guard, images), all[i], rest);
   }
   return rest;
 }
