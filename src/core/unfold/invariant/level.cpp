@@ -2,8 +2,57 @@
 #include "invariant/level.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace heapsum::unfold {
+
+namespace {
+
+// UNFOLD unfold/bound                                        ours
+//   from   a parameter x of a recursion, beside its root
+//   to     on the input, x is null or a node of the structure, and so has the keys of the implied invariant
+//   also   each call passes null for x, or the root of its caller, or another such parameter
+Logic::Parameters find_node_parameters(Logic& logic) {
+  const std::vector<Recursion>& all = logic.plan.recursions;
+  Logic::Parameters nodes;
+  for (RecursionId id = 0; logic.plan.keys && id < all.size(); ++id)
+    for (std::size_t i = 0; i < all[id].parameters.size(); ++i)
+      if (i != all[id].root && all[id].parameters[i].type == all[id].parameters[all[id].root].type)
+        nodes.emplace(id, i);
+  if (nodes.empty()) return nodes;
+  std::vector<Level> callers;
+  for (RecursionId id = 0; id < all.size(); ++id)
+    callers.push_back(level_of(logic, id, arbitrary_arguments(logic, id)));
+  Level& top = callers.emplace_back(Exprs{logic.self});
+  for (const syntax::Parameter& p : logic.program[logic.program.entry].parameters)
+    top.arguments.push_back(logic.fresh(p.type.resolved));
+  assume_invariants(logic, recording(logic, top), top.arguments);
+  const auto is_node = [&](RecursionId caller, const Expr& value) {
+    for (std::size_t i = 0; caller < all.size() && i < all[caller].parameters.size(); ++i)
+      if (is(value, callers[caller].arguments[i]))
+        return i == all[caller].root || nodes.contains({caller, i});
+    return is(value, logic.null);
+  };
+  for (std::size_t before = 0; std::exchange(before, nodes.size()) != nodes.size();)
+    for (RecursionId caller = 0; caller < callers.size(); ++caller)
+      for (const Level::Call& call : callers[caller].calls)
+        for (std::size_t i = 0; i < call.arguments.size(); ++i)
+          if (!std::ranges::all_of(logic.leaves(call.arguments[i]),
+                                   [&](const Leaf& leaf) { return is_node(caller, leaf.value); }))
+            nodes.erase({call.recursion, i});
+  return nodes;
+}
+
+/// Returns the arguments that are null or nodes of the structure in each call on the input.
+ExprSet nodes_among(Logic& logic, RecursionId recursion, const Exprs& arguments) {
+  if (!logic.node_parameters) logic.node_parameters = find_node_parameters(logic);
+  ExprSet nodes{arguments[logic.plan.recursions[recursion].root]};
+  for (const auto& [id, i] : *logic.node_parameters)
+    if (id == recursion) nodes.insert(arguments[i]);
+  return nodes;
+}
+
+}  // namespace
 
 Expr Level::ends_normally(const Logic& logic) const {
   Exprs guards;
@@ -27,12 +76,13 @@ Expr Level::types(Logic& logic, RecursionId recursion, Heap heap) const {
   for (const Call& call : calls)
     for (std::size_t i = 0; i < call.results.size(); ++i)
       add(call.results[i], logic.plan.recursions[call.recursion].results[i]);
+  const ExprSet nodes = heap == Heap::input ? nodes_among(logic, recursion, arguments) : ExprSet();
   for (const Expr& read : reads) {
     const Field& f = *logic.field_of(read);
     Expr above = read.arg(0);
     while (logic.field_of(above) != nullptr && logic.field_of(above)->is_link) above = above.arg(0);
     // Only the nodes of the structure are known to have keys.
-    const bool is_of_node = heap == Heap::input && is(above, arguments[own.root]);
+    const bool is_of_node = nodes.contains(above);
     add(read, is_of_node ? f.type : f.declared);
     if (is_of_node) all.push_back(logic.has_key(f, read.arg(0)));
   }

@@ -207,6 +207,9 @@ class Logic {
   const Expr end;
   /// A cache of `is_valid`.
   std::map<RecursionId, Expr> results_of_null;
+  /// A cache of rule unfold/bound.
+  using Parameters = std::set<std::pair<RecursionId, std::size_t>>;
+  std::optional<Parameters> node_parameters;
 };
 
 }  // namespace heapsum::unfold

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Guesses what each pass of the invariant does on a whole tree. induction.cpp checks all of it.
 #include <algorithm>
+#include <array>
 
 #include <fmt/format.h>
 
@@ -31,6 +32,7 @@ class Guesser {
       for_each_pass([&](RecursionId id) { passes_.level(id, Calls::opaque); });
     }
     for_each_pass([&](RecursionId id) { guess_results(id); });
+    for_each_pass([&](RecursionId id) { guess_marker(id); });
     for_each_pass([&](RecursionId id) { guess_quietness(id); });
     for_each_pass([&](RecursionId id) { guess_offset(id); });
     std::vector<Exprs> guards;
@@ -131,6 +133,40 @@ class Guesser {
                                             {of_null[i], m_.own[k]})
                                   : m_.own[k]);
     }
+  }
+
+  /// True if the pass and the invariant are good only where their calls of the pass are.
+  bool hands_up_failure(RecursionId id) {
+    return std::ranges::all_of(
+        std::array{std::optional(id), std::optional<RecursionId>()}, [&](const auto& caller) {
+          const PassLevel level = passes_.level(caller, Calls::opaque);
+          const Expr is_good =
+              logic_.both(passes_.returns_good(caller, level), logic_.all(level.choices));
+          return std::ranges::all_of(level.calls, [&](const PassLevel::Call& call) {
+            return call.pass != id ||
+                   subject_.proves(logic_.implies(call.guard, call.is_good), is_good);
+          });
+        });
+  }
+
+  // UNFOLD trees/marker                                        ours
+  //   from   a pass p that returns a number, and has the literal c among its results
+  //   to     the guess: a call of p is good unless it returns c
+  //   also   p and the invariant hand c up from each call, and do not hand up every number below the good ones
+  void guess_marker(RecursionId id) {
+    Pass& pass = passes_.all[id];
+    if (recursion(id).loop || !recursion(id).results[0].is_number()) return;
+    const Expr of_null = passes_.on_null(id).results[0];
+    std::vector<Leaf> markers = logic_.leaves(passes_.level(id, Calls::opaque).results[0]);
+    std::erase_if(markers,
+                  [&](const Leaf& c) { return !c.value.is_numeral() || is(c.value, of_null); });
+    pass.is_quiet = false;
+    if (markers.empty() || hands_up_failure(id)) return;
+    for (const Leaf& marker : markers) {
+      pass.bad = marker.value;
+      if (hands_up_failure(id)) return;
+    }
+    pass.bad.reset();
   }
 
   /// A pass is quiet if none of its literal results is bad.
@@ -327,18 +363,23 @@ class Guesser {
     const Scope scope(subject_.facts);
     subject_.facts.add(passes_.is_level());
     const Exprs inputs = passes_.inputs_of(id);
-    for (std::size_t i = inputs.size(); i-- > 0;) {
+    const auto widen = [&](std::size_t i) {
       const Exprs values =
           candidates(inputs[i], i < pass.inputs.size() ? pass.inputs[i].type : subject_.root->type);
       const auto widest = std::ranges::find_if(values, [&](const Expr& value) {
         return !mentions(logic_, terms[0], {inputs[i]}) ||
                subject_.proves(replaced(logic_, terms[0], {inputs[i]}, {value}), terms[0]);
       });
-      if (widest == values.end())
-        refuse(fmt::format("an argument of {} is not a bound, a flag or a parent", name_of(id)),
-               start_of(logic_.program, recursion(id)));
-      put(inputs[i], *widest);
-    }
+      if (widest != values.end()) put(inputs[i], *widest);
+      return widest != values.end();
+    };
+    // No key is the widest bound, but the key of a node no longer matters once that node is null.
+    std::vector<std::size_t> later;
+    for (std::size_t i = inputs.size(); i-- > 0;)
+      if (!widen(i)) later.push_back(i);
+    if (!std::ranges::all_of(later, widen))
+      refuse(fmt::format("an argument of {} is not a bound, a flag or a parent", name_of(id)),
+             start_of(logic_.program, recursion(id)));
     m_.definitions[pass.passes] = terms[0];
     for (std::size_t i = 0; i < result_keys_[id].size(); ++i)
       m_.definitions[result_keys_[id][i].key] = terms[i + 1];

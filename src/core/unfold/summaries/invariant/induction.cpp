@@ -2,6 +2,7 @@
 #include "summaries/invariant/induction.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include <fmt/format.h>
 
@@ -279,6 +280,14 @@ void simplify_extremes(Measures& m) {
   }
 }
 
+/// The context of the whole tree admits the ranks of their type, and a loop may start before it has read that of an argument.
+void state_ranks_of_arguments(Measures& m) {
+  const Field* rank = m.logic.field_of(m.order->rank);
+  for (const Expr& argument : m.subject.arguments | std::views::drop(1))
+    if (rank != nullptr && m.logic.is_reference(argument))
+      m.subject.facts.add(m.logic.is_input(m.logic.content(*rank, argument), rank->type));
+}
+
 /// If the method looks a key up and also changes the tree by one, a measure says whether a tree holds each key of the entry.
 void seek_keys(Measures& m, const Dimensions& dimensions) {
   Subject& subject = m.subject;
@@ -323,6 +332,7 @@ Measured measured(Subject& subject, const Dimensions& dimensions) {
   Passes passes(m);
   guess_passes(passes);
   result.errors = Induction(passes).run();
+  if (m.order) state_ranks_of_arguments(m);
   if (m.order) seek_keys(m, dimensions);
   add_lemmas(m);
   prove_separation(m);

@@ -246,6 +246,7 @@ std::vector<PassLevel::Call> Passes::all_calls(RecursionId pass) {
 Expr Passes::is_good(RecursionId pass, const Expr& verdict) const {
   const Logic& logic = measures.logic;
   if (all[pass].is_quiet) return logic.yes;
+  if (all[pass].bad) return logic.negated(logic.same(verdict, *all[pass].bad));
   const bool is_number = verdict.is_int() && !logic.plan.recursions[pass].loop;
   return is_number ? logic.at_most(*all[pass].good, verdict) : logic.same(verdict, *all[pass].good);
 }

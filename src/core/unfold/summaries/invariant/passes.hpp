@@ -25,6 +25,7 @@ struct Pass {
   bool is_quiet = true;
   std::size_t verdict = 0;     // the result that is good or bad: the first, or the flag of a loop
   std::optional<Expr> good{};  // the good verdict, or the least one of a number
+  std::optional<Expr> bad{};   // if set, the only number that is not good
   std::size_t passes = 0;      // its key
   Exprs guard{};               // about `own` and the inputs
   Exprs results{};             // the same
