@@ -150,6 +150,17 @@ class InitializerRuns {
   std::optional<syntax::FieldOf> end_;
 };
 
+/// The initializers of the JDK are run only for an enum that is the type of a field of some object.
+bool is_enum_in_field(const syntax::Program& program, const syntax::Roles& roles,
+                      syntax::ClassId of) {
+  if (!roles.ordinal || !syntax::is_subclass(program, of, roles.ordinal->first)) return false;
+  const syntax::Type type{syntax::Type::Kind::object, of};
+  for (syntax::ClassId c; c.index() < program.classes.size(); ++c.value)
+    for (const syntax::Field& f : program[c].fields)
+      if (!program[c].is_made() && f.type.resolved == type) return true;
+  return false;
+}
+
 }  // namespace
 
 void add_initial_state(const syntax::Program& program, syntax::Roles& roles) {
@@ -163,6 +174,10 @@ void add_initial_state(const syntax::Program& program, syntax::Roles& roles) {
   std::map<syntax::MethodId, ExprId> own;
   for (const auto& [start, initializer] : roles.starts)
     if (!roles.foreign.contains(initializer) && own.size() < kMostInitializers)
+      own.emplace(initializer, start);
+  for (const auto& [start, initializer] : roles.starts)
+    if (roles.foreign.contains(initializer) &&
+        is_enum_in_field(program, roles, program[initializer].owner))
       own.emplace(initializer, start);
   if (own.empty()) return;
   InitializerRuns runs(program, roles, is_static ? end : std::nullopt);

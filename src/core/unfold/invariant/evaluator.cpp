@@ -628,6 +628,26 @@ class Evaluator {
     return logic_.choose(sign < 0 ? any < zero : zero < any, any, logic_.number(sign));
   }
 
+  // UNFOLD unfold/ordinal                                      ours
+  //   from   a call of equals or compareTo of the class of all enums, on a and b of one known enum
+  //   to     b ≠ null ∧ ordinal a = ordinal b, or ordinal a − ordinal b
+  //   also   no enum can override them, and compareTo fails if b is null
+  std::optional<Expr> by_ordinals(const syntax::Invoke& e, const Exprs& arguments) {
+    if (e.of_class || e.arguments.size() != 1 || !logic_.size_of_enum(type_of(e.object)) ||
+        type_of(e.arguments[0]) != type_of(e.object))
+      return std::nullopt;
+    const MethodId m = syntax::implementation(program_, type_of(e.object).of, e.target);
+    if (program_[m].owner != roles_.ordinal->first) return std::nullopt;
+    const Expr &a = arguments[0], &b = arguments[1];
+    refuse_strings({b});
+    if (program_[m].name == "equals")
+      return logic_.both(logic_.negated(is_null(b)), have_one_ordinal(a, b));
+    if (!roles_.orderings.contains(m)) return std::nullopt;
+    fail_if(is_null(b), OutcomeKind::null_dereference);
+    const Expr first = read(logic_.ordinal(), a);
+    return Expr(first - read(logic_.ordinal(), b));
+  }
+
   Expr call_of(const syntax::Invoke& e, const Exprs& arguments) {
     const bool prints = roles_.printers.contains(e.target);
     if (!prints) refuse_strings({arguments[0]});
@@ -639,6 +659,7 @@ class Evaluator {
       return type_of(at_).kind == syntax::Type::Kind::object ? logic_.printed
                                                              : logic_.default_of(type_of(at_));
     }
+    if (const auto result = by_ordinals(e, arguments)) return *result;
     if (const auto boxer = roles_.boxers.find(e.target); boxer != roles_.boxers.end())
       return logic_.box(logic_.field(program_[e.target].owner, boxer->second), arguments[1]);
     if (const auto sign = roles_.signs.find(e.target); sign != roles_.signs.end())
