@@ -58,6 +58,15 @@ bool mentions(const Logic& logic, const Expr& e, const Exprs& variables) {
                              [&](const Expr& v) { return is_among(variables, v); });
 }
 
+bool mentions(const Logic& logic, const Expr& e, const Field& f) {
+  bool is_found = false;
+  walk(e, [&](const Expr& part) {
+    is_found |= logic.field_of(part) == &f;
+    return !is_found;
+  });
+  return is_found;
+}
+
 Expr replaced(Logic& logic, const Expr& e, const Exprs& from, const Exprs& to) {
   Rewriter rewrite(logic);
   rewrite.put(from, to);

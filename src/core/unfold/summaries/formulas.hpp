@@ -11,6 +11,7 @@ namespace heapsum::unfold::trees {
 Exprs variables_of(const Logic& logic, const Expr& e);
 bool is_among(const Exprs& all, const Expr& e);
 bool mentions(const Logic& logic, const Expr& e, const Exprs& variables);
+bool mentions(const Logic& logic, const Expr& e, const Field& f);
 Expr replaced(Logic& logic, const Expr& e, const Exprs& from, const Exprs& to);
 /// Returns the operands of a disjunction, or else the formula itself.
 Exprs literals_of(const Expr& clause);

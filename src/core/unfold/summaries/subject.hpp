@@ -74,6 +74,7 @@ class Subject {
   const Field* root = nullptr;
   std::vector<const Field*> links{};
   std::vector<Own> own{};
+  std::set<const Field*> framed{};  // of other objects, which a path has written by trees/frame
 
  private:
   void drop_facts_with_marks();

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "summaries/heap/frame.hpp"
+
 namespace heapsum::unfold::trees {
 
 using semantics::OutcomeKind;
@@ -120,8 +122,7 @@ Expr Activation::read(const Field& f, const Expr& holder) {
     const Expr value = forest_.read(f, whole_ ? whole_->opened(holder) : holder);
     return whole_ ? whole_->named(value) : value;
   }
-  if (subject_.is_of_holder(f)) return forest_.unknown(f.type);
-  // The method writes no other object.
+  if (subject_.is_of_holder(f) || subject_.framed.contains(&f)) return forest_.unknown(f.type);
   const Expr value = logic_.content(f, holder);
   path_.define(subject_.is_typed(value, f.type));
   return value;
@@ -167,6 +168,12 @@ void Activation::write(const syntax::WriteField& e, const Expr& holder, const Ex
     return write_own(logic_.field(e.of_class ? *program.statics : program.entry_owner, e.slot),
                      value);
   if (is(object, logic_.null)) return;
+  if (const Field& any = logic_.field(syntax::field_of(program, e)); is_framed(m_, any)) {
+    // The paths so far may have taken the field for constant.
+    if (!subject_.is_of_node(any) && subject_.framed.insert(&any).second) throw Restart{};
+    stored(value, any.type);
+    return;
+  }
   if (!syntax::is_subclass(program, subject_.node, e.declared_in))
     refuse(fmt::format("the method writes {} of an object that is neither a node nor the receiver",
                        e.field),
