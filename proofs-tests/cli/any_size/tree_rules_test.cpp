@@ -60,6 +60,35 @@ TEST(TreesMeasure, APassThatIsSwitchedOffSaysNothingOfSubtrees) {
   EXPECT_TRUE(stays_open(proof_of(flagged + insertion()), "may skip one of its passes"));
 }
 
+TEST(TreesMarker, APassMustHandItsMarkerUpFromEachChild) {
+  const auto counting = [](const std::string& fails) {
+    return fmt::format(R"((int nodes [Node n] [long low] [long high]
+       (if (n = null) 0 else (if (((n $ key) <= low) or (high <= (n $ key))) -1 else
+         (var int l := (this @ nodes (n $ left) low (n $ key)) in (var int r := (this @ nodes (n $ right) (n $ key) high) in
+           (if {} -1 else ((l + r) + 1)))))))
+     (bool valid ((this @ nodes (this $ root) -4294967296L 4294967296L) != -1)))",
+                       fails);
+  };
+  const std::string whole = counting("((l = -1) or (r = -1))");
+  EXPECT_TRUE(is_proved(proof_of(whole + insertion())));
+  EXPECT_TRUE(stays_open(proof_of(whole + insertion("(leaf $ key := 0)")), "no summary was found"));
+  EXPECT_TRUE(stays_open(proof_of(counting("(l = -1)") + insertion()), "visits each node"));
+}
+
+TEST(TreesFrame, AFieldOfAnotherObjectMayBeWrittenAndThenHasAnyValue) {
+  const auto weighing = [](const std::string& after) {
+    return kOrdered +
+           insertion(fmt::format(
+               "(var Item i := (if ((this $ mark) = null) null else ((this $ mark) $ item)) in "
+               "(if ((i = null) or ((i $ weight) != key)) null else (begin (i $ weight := 0) {} "
+               "null)))",
+               after));
+  };
+  EXPECT_TRUE(is_proved(proof_of(weighing("null"))));
+  EXPECT_TRUE(
+      stays_open(proof_of(weighing("(leaf $ key := (i $ weight))")), "no summary was found"));
+}
+
 TEST(TreesSeparate, ParentsExcludeSharingOnlyIfSiblingsDiffer) {
   const std::string mirror = R"((bool mirror [Node n] ((n = null) or (var Node l := (n $ left) in
        (begin (n $ left := (n $ right)) (n $ right := l) (this @ mirror (n $ left)) (this @ mirror (n $ right))))))

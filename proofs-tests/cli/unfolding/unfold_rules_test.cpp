@@ -446,6 +446,30 @@ TEST(UnfoldShape, ASubtreeMayMoveButMustNotBeLinkedTwice) {
   EXPECT_TRUE(says(twice, "--assume-tree after")) << twice.out;
 }
 
+/// The search alone, on a class of the review of implied invariants.
+ToolRun search_of(const std::string& file, const std::string& entry) {
+  return heapsum(unfolded({"check", "proofs-tests/cli/any_size/review/implied/" + file, "--entry",
+                           entry, "--keeps", "--k", "3", "--accept", "k,unwind,arrays",
+                           "--induction", "off", "--timeout", "0"}));
+}
+
+TEST(UnfoldBound, ANodeThatIsHandedDownHasAKey) {
+  HS_NEEDS_JDK();
+  const ToolRun sound = search_of("Fences.java", "removeRoot");
+  EXPECT_EQ(sound.exit_code, 0) << sound.out;
+  EXPECT_TRUE(says(sound, "invariant by unfold")) << sound.out;
+  EXPECT_EQ(search_of("Fences.java", "removeRootForChild").exit_code, 10);
+}
+
+TEST(UnfoldOrdinal, ConstantsAreComparedByTheirOrdinals) {
+  HS_NEEDS_JDK();
+  const ToolRun sound = search_of("Grades.java", "raise");
+  EXPECT_EQ(sound.exit_code, 0) << sound.out;
+  EXPECT_TRUE(says(sound, "invariant by unfold")) << sound.out;
+  for (const char* faulty : {"lower", "setEvenNull"})
+    EXPECT_EQ(search_of("Grades.java", faulty).exit_code, 10) << faulty;
+}
+
 TEST(UnfoldVisit, OnlyASetThatRejectsASecondVisitShowsATree) {
   HS_NEEDS_JDK();
   const auto mirrored = [](const std::string& visit) {
