@@ -74,6 +74,7 @@ for rule, (file, source, lines) in sorted(joins.items()):
     book += [f"## {rule}", "", f"{source.strip('[]')} · [`{file}`](../{file}) · "
              "[laws](../proofs-tests/laws/join_test.cpp)", "", "```text", *(line[1:] for line in lines), "```", ""]
 CASES_BY_PREFIX = {"unfold": "proofs-tests/cli/unfolding/unfold_rules_test.cpp",
+                   "contents": "proofs-tests/cli/contents/trees_test.cpp",
                    "trees": "proofs-tests/cli/any_size/tree_rules_test.cpp"}
 for rule, (file, source, lines) in sorted(unfoldings.items()):
     CASES = CASES_BY_PREFIX[rule.split("/")[0]]

@@ -58,6 +58,31 @@ INSTANTIATE_TEST_SUITE_P(Classes, ContentsOfTree,
                          ::testing::Values("Prices", "WordSet", "Peaks", "Table"),
                          [](const auto& of) { return of.param; });
 
+TEST(ContentsSum, AContextKeepsItsShareWhileALoopDescends) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(gives(checked("WordSet", "--keeps --entry add"), 0, "1 proved"));
+  EXPECT_TRUE(gives(checked("WordSet", "--keeps --entry add",
+                            {"at = next;", "if (count == 900) return false; at = next;"}),
+                    0, "1 not proved"));
+}
+
+TEST(ContentsFollow, TheKeyMayLieOutsideOfTheTypeOfItsField) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(gives(checked("Prices", "--keeps --entry max"), 0, "1 proved"));
+  EXPECT_TRUE(
+      gives(checked("Prices", "--keeps --entry max", {"return at.code;", "return Long.MAX_VALUE;"}),
+            0, "1 not proved"));
+}
+
+TEST(ContentsExit, AThrowMustLeaveTheEntriesAlone) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(gives(checked("Table", "--keeps --entry put"), 0, "1 proved"));
+  EXPECT_TRUE(
+      gives(checked("Table", "--keeps --entry put",
+                    {"if (data == null)", "if (data == null) root = null; if (data == null)"}),
+            0, "1 not proved"));
+}
+
 TEST(ContentsVerdict, AClassPassesWithAMethodThatOnlyReadsAndHasNoRole) {
   HS_NEEDS_JDK();
   EXPECT_TRUE(gives(checked("Prices", "--contents"), 0,

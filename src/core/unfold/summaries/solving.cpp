@@ -7,18 +7,6 @@
 #include "summaries/prefix.hpp"
 
 namespace heapsum::unfold::trees {
-namespace {
-
-/// The hole of an empty context takes each rank of its type, and the rank of an object is one of its fields.
-void bound_ranks_of_arguments(const Measures& m) {
-  const Field* in_object = m.order ? m.logic.field_of(m.order->rank) : nullptr;
-  for (const Expr& argument : m.subject.arguments | std::views::drop(1))
-    if (in_object != nullptr && m.logic.is_reference(argument))
-      m.subject.facts.add(m.logic.is_input(m.rank_of(argument).value(), in_object->type));
-}
-
-}  // namespace
-
 void narrow_keys(Subject& subject, const Dimensions& dimensions) {
   Plan& plan = subject.task.plan;
   if (!plan.keys) return;
@@ -52,7 +40,7 @@ Solved solved(const Measures& bounded, const Dimensions& dimensions, const Claim
   if (!bounded.other_tests.empty()) stages.insert(stages.begin() + 1, {3, false});
   const auto exact =
       std::make_shared<const Attempt>(bounded, Outline{}, Overflow::excluded, claims);
-  if (exact->system.holes) bound_ranks_of_arguments(bounded);
+
   std::shared_ptr<const Attempt> wrapping;
   Unproved last{Unproved::Kind::open};
   for (const Language& language : stages) {

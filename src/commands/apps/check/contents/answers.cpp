@@ -55,8 +55,18 @@ contents::Answer contents_on_trees(const task::Task& task, const unfold::Plan& p
                                 limits_on_trees(task, costs), costs);
 }
 
+/// A statement is about all inputs that the invariant admits.
+bool excludes_inputs(const task::Task& task) {
+  const syntax::Program& program = task.program();
+  return task.input || !task.target.clauses.empty() || !program.written.empty() ||
+         !program.allowed.empty() || !program.by_contract.empty() ||
+         !program.keeping.own_assumptions.empty();
+}
+
 /// A list is also a tree, but a statement about its set of keys would not say where an element goes.
 contents::Answer of_provers(const task::Task& task, const contents::Question& question) {
+  if (excludes_inputs(task))
+    return {AnswerKind::not_covered, {}, "it has a contract or an assumption"};
   contents::Answer answer = contents_by_positions(task, question);
   if (answer.kind != AnswerKind::not_covered || task.program().assumptions.empty() ||
       !question.entries.key)

@@ -13,14 +13,6 @@ namespace heapsum::check {
 
 namespace {
 
-/// A statement is about all inputs that the invariant admits.
-bool excludes_inputs(const task::Task& task) {
-  const syntax::Program& program = task.program();
-  return task.input || !task.target.clauses.empty() || !program.written.empty() ||
-         !program.allowed.empty() || !program.by_contract.empty() ||
-         !program.keeping.own_assumptions.empty();
-}
-
 std::set<syntax::FieldOf> fields_of_boxes(const report::FrontEnd& source) {
   constexpr auto kBoxes = std::to_array<std::string_view>(
       {"java.lang.Integer", "java.lang.Long", "java.lang.Short", "java.lang.Byte",
@@ -49,7 +41,7 @@ bool returns_special_value(const std::string& entry) {
 contents::Answer contents_by_positions(const task::Task& task, const contents::Question& question) {
   using enum contents::Answer::Kind;
   if (!pass::kPositions.runs()) return {not_covered, {}, "the proof by positions is turned off"};
-  if (excludes_inputs(task)) return {not_covered, {}, "it has a contract or an assumption"};
+
   const auto source = task.target.front_end();
   const syntax::Roles roles = source->roles();
   const ProofWork work = work_of_positions(task);

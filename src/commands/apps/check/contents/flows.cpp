@@ -35,6 +35,15 @@ std::string family_of_class(const programs::Target& target, syntax::ClassId of) 
   return higher.empty() ? name : higher;
 }
 
+/// The one object of all static fields names each "C.f".
+syntax::ClassId class_of_static(const syntax::Program& program, const syntax::Field& f) {
+  const auto owner =
+      std::ranges::find(program.classes, f.name.substr(0, f.name.rfind('.')), &syntax::Class::name);
+  return owner == program.classes.end()
+             ? program.statics.value()
+             : syntax::ClassId(static_cast<std::size_t>(owner - program.classes.begin()));
+}
+
 class SourceTracker {
  public:
   explicit SourceTracker(const programs::Target& target)
@@ -182,10 +191,10 @@ std::optional<DataField> data_field(const programs::Target& target, const syntax
   if (f == syntax::kElements || syntax::is_array(program, f.first)) return std::nullopt;
   const syntax::Field& declared = syntax::field(program, f);
   const bool is_static = f.first == program.statics;
-  DataField result{.owner = is_static ? "" : users_class_name(target, f.first),
-                   .name = declared.name};
-  if (declared.is_gap() || declared.is_ghost || (!is_static && result.owner.empty()))
-    return std::nullopt;
+  DataField result{
+      .owner = users_class_name(target, is_static ? class_of_static(program, declared) : f.first),
+      .name = declared.name};
+  if (declared.is_gap() || declared.is_ghost || result.owner.empty()) return std::nullopt;
   if (const auto& names = java_of(target); names && !is_static) {
     const auto member = names->fields.find({program[f.first].name, declared.name});
     if (member == names->fields.end() || member->second.name.starts_with("this$"))

@@ -31,7 +31,7 @@ Expr rank_in(const Measures& m, std::size_t key) {
 
 }  // namespace
 
-// UNFOLD trees/follow                                        ours
+// UNFOLD contents/follow                                     ours
 //   from   the fields of a node that hold its key and its value, and new constants q and w
 //   to     the sums "rank = q" and "rank = q ∧ value = w"; without a strict order, the count of "rank = q"
 //   also   q is any integer, so it covers each argument and result, whatever the type of the field is

@@ -38,12 +38,8 @@ Expr fits_node(const FollowedCall& call) {
 }  // namespace
 
 Statements with_refused_arguments(const FollowedCall& call, Statements all) {
-  Logic& logic = call.m.logic;
+  const Logic& logic = call.m.logic;
   const Expr fits = fits_node(call);
-  // The rank of an object is one of its fields.
-  const Expr rank = call.entry.rank_of(call.key.value().held);
-  const Field* in_object = logic.field_of(rank);
-  if (in_object != nullptr) call.m.subject.facts.add(logic.is_input(rank, in_object->type));
   if (call.m.subject.proves(fits)) return all;
   for (Statement& s : all) {
     s.words += "; it throws and changes nothing if no valid node can hold its arguments";

@@ -128,7 +128,7 @@ Measure Measures::unknown(const Fresh& fresh, Part part) const {
   return m;
 }
 
-// UNFOLD trees/sum                                           ours
+// UNFOLD contents/sum                                        ours
 //   from   a term s of the fields of one node
 //   to     a measure S, with S(null) = 0 and S(t) = s(t) + the S of each child
 //   also   a context has the S of its nodes and of their other subtrees, and the whole tree has that and the S of the hole

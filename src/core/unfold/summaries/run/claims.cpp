@@ -4,7 +4,7 @@
 
 namespace heapsum::unfold::trees {
 
-// UNFOLD trees/claim-at-exit                                 ours
+// UNFOLD contents/exit                                       ours
 //   from   (F  H)                             the method returns r, or it throws
 //   to     for each claim, the goal F ⇒ on_return(S(H), r), or F ⇒ on_throw ∧ S(H) = S(entry)
 //   also   a recursion throws only before any write, so the entry states S(H) = S(entry) where it calls one that may throw
