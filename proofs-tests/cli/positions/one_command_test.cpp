@@ -122,6 +122,59 @@ TEST(OneCommand, ACheckerMayMarkNodesButNotRememberItsAnswer) {
                     0, "C.lower safe"));
 }
 
+TEST(OneCommand, AMarkMayNotCarryAValueFromOneRunOfTheCheckerToTheNext) {
+  HS_NEEDS_JDK();
+  const auto of_checker = [](const std::string& body) {
+    return of_counter("private boolean flag = true; boolean repOK() { " + body +
+                          " } public void flip() { n = ~n; }",
+                      "--replay off --calls 0");
+  };
+  const std::string doubt = "the invariant writes flag";
+  EXPECT_TRUE(gives(of_checker("if (!flag) return true; flag = false; return n >= 0;"), 5, doubt));
+  EXPECT_TRUE(gives(of_checker("if (n < 0) return !flag; flag = false; return true;"), 5, doubt));
+  EXPECT_TRUE(gives(of_checker("flag = false; if (n < 0) flag = true; return flag == n < 0;"), 0,
+                    "C.flip safe"));
+}
+
+TEST(OneCommand, ACheckerMayCountItsCallsIfTheCountDecidesNothing) {
+  HS_NEEDS_JDK();
+  const auto of_test = [](const std::string& test) {
+    return of_counter(
+        "private int checks; boolean repOK() { checks++; return " + test + "; }" + kRaise,
+        "--replay off --calls 0");
+  };
+  EXPECT_TRUE(gives(of_test("n >= 0"), 0, "C.raise safe"));
+  EXPECT_TRUE(gives(of_test("n >= 0 || checks > 1"), 5, "the invariant writes checks"));
+}
+
+TEST(OneCommand, OneThrowMayHaveTwoClassesIfBothAreDocumented) {
+  HS_NEEDS_JDK();
+  const auto of_clause = [](const std::string& classes) {
+    return of_counter("boolean repOK() { return n >= 0; } public void test() throws " + classes +
+                          " { if (n > 3) throw n > 50 ? new ArithmeticException() : new "
+                          "IllegalStateException(); }",
+                      "--replay off --calls 0");
+  };
+  EXPECT_TRUE(gives(of_clause("IllegalStateException, ArithmeticException"), 0, "C.test safe"));
+  EXPECT_NE(of_clause("IllegalStateException").exit_code, 0);
+  EXPECT_NE(of_clause("ArithmeticException").exit_code, 0);
+}
+
+TEST(OneCommand, AMethodMayWriteAFieldOfTheSentinelThatTheCheckerReadsOnlyInNodes) {
+  HS_NEEDS_JDK();
+  const auto of_empty = [](const std::string& test) {
+    return of_counter(
+        "static class Node { Node kid, up; } static final Node NIL = new Node();"
+        "Node root = NIL; boolean repOK() { return root != null && (root == NIL ? " +
+            test +
+            " : root.up == NIL && root.kid == NIL); } public void drop() { if (root "
+            "!= NIL) { Node k = root.kid; k.up = root.up; root = k; } }",
+        "--replay off --calls 0 --entry drop");
+  };
+  EXPECT_TRUE(gives(of_empty("true"), 0, "C.drop safe"));
+  EXPECT_TRUE(gives(of_empty("n == 0 || root.up != root"), 10, "invariant failure"));
+}
+
 std::string with_line_breaks(const std::string& text) {
   return std::regex_replace(text, std::regex(R"(\\n)"), "\n");
 }

@@ -8,6 +8,7 @@
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/task/folding.hpp>
 
+#include "marks.hpp"
 #include "ownership/value_flow.hpp"
 
 namespace heapsum::check {
@@ -71,18 +72,34 @@ std::set<syntax::FieldOf> reads_of_method(const syntax::Program& program,
   return code.effects(syntax::kept_call(program)).reads;
 }
 
-/// The code stores only constants in the flag, and clears it somewhere, as a walk does with the nodes that it has visited.
-bool is_mark(const syntax::Program& program, const std::vector<syntax::ExprId>& code,
-             const syntax::FieldOf& f) {
-  bool is_cleared = false;
-  for (const syntax::ExprId e : code) {
-    const auto* write = std::get_if<syntax::WriteField>(&program[e].node);
-    if (write == nullptr || syntax::field_of(program, *write) != f) continue;
-    const auto* constant = std::get_if<syntax::Boolean>(&program[write->value].node);
-    if (constant == nullptr) return false;
-    is_cleared |= !constant->value;
+/// Adds the expression, and the terms of which it is a sum or a difference.
+void add_summands(const syntax::Program& program, const syntax::Roles& roles, syntax::ExprId sum,
+                  std::set<syntax::ExprId>& to) {
+  const syntax::ExprId e = syntax::without_passing(program, roles, sum);
+  if (const auto* both = std::get_if<syntax::Arithmetic>(&program[e].node);
+      both != nullptr &&
+      (both->op == syntax::ArithmeticOp::add || both->op == syntax::ArithmeticOp::subtract)) {
+    add_summands(program, roles, both->left, to);
+    add_summands(program, roles, both->right, to);
   }
-  return is_cleared;
+  to.insert(e);
+}
+
+/// The code reads the field only in statements such as `f = f + 1`, so its value decides nothing.
+bool is_counter(const syntax::Program& program, const syntax::Roles& roles,
+                const std::vector<syntax::ExprId>& code, const syntax::FieldOf& f) {
+  std::set<syntax::ExprId> summands;
+  for (const syntax::ExprId e : code) {
+    const auto* steps = std::get_if<syntax::Begin>(&program[e].node);
+    // The last step is the value of the sequence.
+    for (std::size_t n = 0; steps != nullptr && n + 1 < steps->body.size(); ++n)
+      if (const auto* write = std::get_if<syntax::WriteField>(&program[steps->body[n]].node);
+          write != nullptr && syntax::field_of(program, *write) == f)
+        add_summands(program, roles, write->value, summands);
+  }
+  return std::ranges::all_of(code, [&](syntax::ExprId e) {
+    return syntax::field_read_by(program, e) != f || summands.contains(e);
+  });
 }
 
 /// An invariant that unfolds as a whole writes only on its way to false, as a logger does.
@@ -93,7 +110,8 @@ bool leaves_valid_inputs_alone(const programs::Target& target) {
 
 }  // namespace
 
-std::optional<verdict::Premise> premise_of_writing_checker(const programs::Target& target) {
+std::optional<verdict::Premise> premise_of_writing_checker(const task::Task& task) {
+  const programs::Target& target = task.target;
   const syntax::Program& program = target.program;
   if (!syntax::keeps_invariants(program)) return {};
   const auto source = target.front_end();
@@ -112,9 +130,10 @@ std::optional<verdict::Premise> premise_of_writing_checker(const programs::Targe
     const bool is_cell = f == syntax::kElements;
     if (!writes.contains(f) || (!is_cell && program[f.first].is_stream)) continue;
     // The asserted checker sees the write too.
-    const bool is_read_again =
-        of_checker.writes.contains(f) && of_checker.reads.contains(f) && !is_mark(program, own, f);
-    if ((of_method.contains(f) || is_read_again) && !leaves_valid_inputs_alone(target))
+    const bool is_read_again = of_checker.writes.contains(f) && of_checker.reads.contains(f) &&
+                               !is_counter(program, roles, own, f);
+    if ((!of_method.contains(f) && !is_read_again) || leaves_valid_inputs_alone(target)) continue;
+    if (of_method.contains(f) || !is_mark(task, own, f))
       return verdict::Premise{
           .sentence = fmt::format("the invariant writes {}, which is read afterwards; let it use a "
                                   "local variable",

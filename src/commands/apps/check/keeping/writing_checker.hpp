@@ -4,12 +4,13 @@
 
 #include <optional>
 
-#include <heapsum/programs/target.hpp>
+#include <heapsum/task/task.hpp>
 #include <heapsum/verdict/evidence.hpp>
 
 namespace heapsum::check {
 
 /// Returns a premise that stays open if a checker writes something in the input that the method of `--keeps`, or the checker, reads.
-std::optional<verdict::Premise> premise_of_writing_checker(const programs::Target& target);
+/// A counter that decides nothing and a mark (marks.hpp) do not count for the checker.
+std::optional<verdict::Premise> premise_of_writing_checker(const task::Task& task);
 
 }  // namespace heapsum::check

@@ -190,8 +190,8 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
     add_proofs_of_searched(task, beyond, induction, reporter_, checked);
     search_other_passes(task, java, beyond, reporter_, checked);
     if (!beyond.opinion_on) add_ownership(at, task, checked);
-    if (auto premise = premise_of_writing_checker(target)) checked.table.add(*std::move(premise));
-    if (auto premise = premise_of_thrown_classes(target, checked.table))
+    if (auto premise = premise_of_writing_checker(task)) checked.table.add(*std::move(premise));
+    if (auto premise = premise_of_thrown_classes(target, list, checked.table))
       checked.table.add(*std::move(premise));
   } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself
     go_on_with({verdict::unexplored(report::NamedPlaces(target.program, java_of(target)).entry(),

@@ -138,14 +138,19 @@ class RunJudge {
   void judge(const Config& end, OwnershipOfRun& found) {
     const Parts after = parts_at(end, found);
     const auto is_static = [&](Location l) { return before_.is_static(l) || after.is_static(l); };
-    for (const auto& [object, f] : log_.read_by_invariant)
-      if (is_static(object)) found.read_in_sentinel.insert(f);
+    const std::set<Location> sentinels = in_static_fields(end), seen = read_from(sentinels, end);
+    for (const auto& [object, f] : log_.read_by_invariant) {
+      if (!is_static(object)) continue;
+      found.behind_sentinels.read.insert(f);
+      if (seen.contains(object)) found.sentinels.read.insert(f);
+    }
     for (const AccessLog::Write& write : log_.writes) {
       if (!footprint_.is_changing(write.field)) continue;
       if (!write.holder.is_null() && is_static(write.holder) && !asserted_.empty() &&
           !footprint_.is_of_library(write.field)) {
         if (!footprint_.is_asserted_of_sentinel(write.field))
-          found.written_in_sentinel.emplace(write.field, of_write(end, write));
+          (sentinels.contains(write.holder) ? found.sentinels : found.behind_sentinels)
+              .written.emplace(write.field, of_write(end, write));
       } else if (!found.finding && !may_write(write, after)) {
         found.finding = of_write(end, write);
       } else if (!found.stale_write && is_stale(write)) {
@@ -172,6 +177,37 @@ class RunJudge {
       for (const FieldOf& outer : path)
         if (!l.is_null()) l = object_in(entry_.heap[l].fields[outer.second.index()]);
       if (!l.is_null()) all.insert(l);
+    }
+    return all;
+  }
+
+  /// Returns the objects in the static fields that an invariant reads.
+  [[nodiscard]] std::set<Location> in_static_fields(const Config& end) const {
+    std::set<Location> all;
+    if (!program_.statics) return all;
+    for (const HeapEdge& edge :
+         edges_of(program_, end.heap, Location::input(program_.has_this() ? 1 : 0)))
+      if (!edge.to.is_null() && footprint_.roles.writers.contains(edge.field) &&
+          footprint_.behind({}, edge.field).read >= 0)
+        all.insert(edge.to);
+    return all;
+  }
+
+  /// Adds the objects behind the links that the invariant has read. A sentinel's other links, such as a parent that an earlier
+  /// deletion has left there, do not make a node a sentinel.
+  [[nodiscard]] std::set<Location> read_from(std::set<Location> all, const Config& end) const {
+    for (std::vector open(std::from_range, all); !open.empty();) {
+      const Location holder = open.back();
+      open.pop_back();
+      for (const semantics::Heap* heap : {&entry_.heap, &end.heap}) {
+        if (!holder.is_input() && holder.index() >= heap->made_count()) continue;
+        for (const HeapEdge& edge : edges_of(program_, *heap, holder))
+          if (!edge.to.is_null() &&
+              (footprint_.is_of_library(edge.field) ||
+               log_.read_by_invariant.contains({holder, edge.field})) &&
+              all.insert(edge.to).second)
+            open.push_back(edge.to);
+      }
     }
     return all;
   }

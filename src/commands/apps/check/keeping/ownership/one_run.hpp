@@ -22,9 +22,19 @@ struct OwnershipOfRun {
   std::optional<Finding> finding{};
   /// A write to a part in which the invariant has read nothing at entry, such as a stale element of an array.
   std::optional<Finding> stale_write{};
-  /// The writes to a static sentinel, which matter only for fields that an invariant reads there, on any input.
-  std::map<syntax::FieldOf, Finding> written_in_sentinel{};
-  std::set<syntax::FieldOf> read_in_sentinel{};
+  /// The writes to some objects, which matter only for fields that an invariant reads in such an object, on any input.
+  struct Shared {
+    std::map<syntax::FieldOf, Finding> written{};
+    std::set<syntax::FieldOf> read{};
+
+    void merge(Shared& other) {
+      written.merge(other.written);
+      read.merge(other.read);
+    }
+  };
+  /// `sentinels` has the writes to the objects in static fields. `behind_sentinels` has those to the objects that links lead to from
+  /// there, which may be anybody's nodes.
+  Shared sentinels{}, behind_sentinels{};
   /// The new objects of the class that callers get, and of which the program asserts nothing, with their allocations.
   std::map<semantics::Location, syntax::ExprId> unasserted{};
 };

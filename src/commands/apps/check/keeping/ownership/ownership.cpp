@@ -52,11 +52,13 @@ task::Task lazily_within(const task::Task& task, const programs::Target& target,
 
 }  // namespace
 
-task::Task lazily(const task::Task& task) {
+task::Task lazily(const task::Task& task) { return lazily(task, task.target); }
+
+task::Task lazily(const task::Task& task, const programs::Target& target) {
   task::Limits limits = task.settings.limits;
   limits.k = task.bounds.k;
   limits.unwind = task.bounds.unwind;
-  return lazily_within(task, task.target, std::move(limits));
+  return lazily_within(task, target, std::move(limits));
 }
 
 /// One search of the method. It ends at the first path that breaks the rule.
@@ -77,8 +79,9 @@ class Ownership::Search {
         for_any_length(task_, kBriefWorkOfOwnership + 2 * desk_.work(steps_)).complete ==
             result.complete())
       gaps.clear();
-    for (const auto& [f, write] : written_in_sentinel_)
-      if (!finding && read_in_sentinel_.contains(f)) finding = write;
+    for (const OwnershipOfRun::Shared* shared : {&sentinels_, &behind_sentinels_})
+      for (const auto& [f, write] : shared->written)
+        if (!finding && shared->read.contains(f)) finding = write;
     for (Unasserted& object : unasserted_) assert_invariant(std::move(object), accepted);
     work = task::kWorkOfSetup + desk_.work(steps_);
   }
@@ -145,8 +148,8 @@ class Ownership::Search {
       if (!run.end || run.end->kind != kind) return leave_open(run.end);
       if (!finding) finding = std::move(run.finding);
       if (!finding && of_.is_selection_) finding = std::move(run.stale_write);
-      written_in_sentinel_.merge(run.written_in_sentinel);
-      read_in_sentinel_.merge(run.read_in_sentinel);
+      sentinels_.merge(run.sentinels);
+      behind_sentinels_.merge(run.behind_sentinels);
       const auto [first, last] = assertions_.equal_range(&footprint);
       for (const auto& [object, at] : run.unasserted)
         for (const ExprId assertion : std::ranges::subrange(first, last) | std::views::values)
@@ -185,8 +188,7 @@ class Ownership::Search {
   task::Task task_;
   task::Desk desk_;
   std::vector<Unasserted> unasserted_;
-  std::map<syntax::FieldOf, OwnershipOfRun::Finding> written_in_sentinel_;
-  std::set<syntax::FieldOf> read_in_sentinel_;
+  OwnershipOfRun::Shared sentinels_, behind_sentinels_;
   std::uint64_t steps_ = 0;
 };
 

@@ -58,5 +58,7 @@ class Ownership {
 
 /// Returns the same task under the lazy policy, in which each path has one shape of the input.
 task::Task lazily(const task::Task& task);
+/// The same for a variant of its target, which must outlive the result.
+task::Task lazily(const task::Task& task, const programs::Target& target);
 
 }  // namespace heapsum::check

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "marks.hpp"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+
+#include <heapsum/explore/concrete.hpp>
+#include <heapsum/syntax/assumptions.hpp>
+#include <heapsum/task/desk.hpp>
+
+#include "ownership/ownership.hpp"
+#include "structure.hpp"
+#include "variant.hpp"
+
+namespace heapsum::check {
+
+namespace {
+
+constexpr task::Work kWorkOfMarks = 1'000'000;
+constexpr std::uint64_t kStepsBeyondMarks = 200'000;
+
+/// The code stores only constants in the flag, and clears it somewhere.
+bool is_set_and_cleared(const syntax::Program& program, const std::vector<syntax::ExprId>& code,
+                        const syntax::FieldOf& flag) {
+  bool is_cleared = false;
+  for (const syntax::ExprId e : code) {
+    const auto* write = std::get_if<syntax::WriteField>(&program[e].node);
+    if (write == nullptr || syntax::field_of(program, *write) != flag) continue;
+    const auto* constant = std::get_if<syntax::Boolean>(&program[write->value].node);
+    if (constant == nullptr) return false;
+    is_cleared |= !constant->value;
+  }
+  return is_cleared;
+}
+
+/// What the checkers do with one flag, on the valid inputs that it has seen.
+class FlagUse {
+ public:
+  FlagUse(const syntax::Program& checkers, std::set<syntax::ExprId> accesses,
+          syntax::FieldSlot slot)
+      : program_(checkers), accesses_(std::move(accesses)), slot_(slot) {}
+
+  /// Returns false if the run does not end.
+  bool add_run(const semantics::InputHeap& input, std::uint64_t most_steps) {
+    std::map<semantics::Location, Cell> cells;
+    bool has_ended = false;
+    explore::follow_concretely(
+        program_, input, most_steps,
+        [&](const guard::Terms&, const semantics::Config& c) { see(c, cells); },
+        [&](const guard::Terms&, const semantics::Config&) { has_ended = true; });
+    for (const auto& [holder, cell] : cells) {
+      reads_old_value_ |= cell.old.has_value();
+      changes_ |= cell.written && cell.written != cell.old;
+    }
+    return has_ended;
+  }
+
+  // MARK
+  //   either each valid run leaves all flags as it has found them, so the method starts in the caller's state
+  //   or no valid run reads a flag that it has not written, so the checker accepts a state whatever its flags are
+  [[nodiscard]] bool carries_value() const { return reads_old_value_ && changes_; }
+
+ private:
+  struct Cell {
+    std::optional<bool> old{}, written{};  // `old` only if the run has read it
+  };
+
+  void see(const semantics::Config& c, std::map<semantics::Location, Cell>& cells) const {
+    const auto* result = std::get_if<semantics::Return>(&c.control);
+    if (result == nullptr || c.kont.empty()) return;
+    if (const auto* read = std::get_if<semantics::ReadOf>(&c.kont.top());
+        read != nullptr && accesses_.contains(read->at)) {
+      const semantics::Location holder = object_in(result->value);
+      if (!holder.is_null() && !cells[holder].written)
+        cells[holder].old =
+            std::get<guard::Formula>(c.heap[holder].fields[slot_.index()]).is_true();
+    } else if (const auto* write = std::get_if<semantics::WriteOf>(&c.kont.top());
+               write != nullptr && accesses_.contains(write->at)) {
+      const auto& e = std::get<syntax::WriteField>(program_[write->at].node);
+      const semantics::Location holder =
+          e.of_class ? semantics::Location::input(program_.has_this() ? 1 : 0)
+                     : object_in(c.env[e.object]);
+      cells[holder].written = std::get<guard::Formula>(result->value).is_true();
+    }
+  }
+
+  const syntax::Program& program_;
+  const std::set<syntax::ExprId> accesses_;
+  const syntax::FieldSlot slot_;
+  bool reads_old_value_ = false, changes_ = false;
+};
+
+/// Makes the search branch at the read, so that one input of a path has the flags of all.
+void branch_at(syntax::ExprId read, Variant& in) {
+  const syntax::ExprId value = in.test(in.target.program[read].node);
+  const syntax::If branch{value, in.test(syntax::Boolean{true}), in.test(syntax::Boolean{false})};
+  in.target.program.exprs[read.index()].node = branch;
+}
+
+}  // namespace
+
+bool is_mark(const task::Task& task, const std::vector<syntax::ExprId>& code,
+             const syntax::FieldOf& flag) {
+  if (!is_set_and_cleared(task.program(), code, flag)) return false;
+  const syntax::Program checkers = syntax::assumptions_alone(task.program());
+  Variant branching(task.target);
+  branching.target.program = checkers;
+  std::set<syntax::ExprId> accesses;
+  for (const syntax::ExprId e : code) {
+    const bool reads = syntax::field_read_by(checkers, e) == flag;
+    if ((reads || syntax::field_written_by(checkers, e) == flag) && accesses.insert(e).second &&
+        reads)
+      branch_at(e, branching);
+  }
+  task::Task lazy = lazily(task, branching.target);
+  lazy.settings.budget.max_work = lazy.settings.budget.work_share =
+      std::min(kWorkOfMarks, task.settings.budget.max_work.value_or(kWorkOfMarks));
+  task::Desk desk(lazy);
+  FlagUse use(checkers, std::move(accesses), flag.second);
+  bool has_all_runs = true;
+  explore::Hooks hooks;
+  hooks.on_path = [&](std::uint64_t, const semantics::Config& path) {
+    if (path.outcome().kind != semantics::OutcomeKind::returned) return;
+    const auto input = desk.any_input_of(path);
+    has_all_runs &= input && use.add_run(*input, path.steps + kStepsBeyondMarks);
+  };
+  hooks.is_enough = [&](const explore::Result&) { return use.carries_value(); };
+  const explore::Stop stop = desk.search(desk.budget(), hooks, {}).stop;
+  return stop == explore::Stop::finished && has_all_runs && !use.carries_value();
+}
+
+}  // namespace heapsum::check
