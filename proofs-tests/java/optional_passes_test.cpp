@@ -130,6 +130,9 @@ public final class A { private static final class Node { int key; Node left, rig
  boolean valid() { return sorted(root, Long.MIN_VALUE, Long.MAX_VALUE); }
  private static boolean sorted(Node n, long a, long b) { return n == null || a < n.key && n.key < b && sorted(n.left, a, n.key) && sorted(n.right, n.key, b); }
  public boolean contains(int key) { Node n = root; while (n != null && n.key != key) n = key < n.key ? n.left : n.right; return n != null; } })"},
+    {"check:laws", "--keeps", 0, "container law", R"(
+public final class A { private int last; boolean valid() { return last >= 0; }
+ public void add(int n) { if (n > 0) last = n; } public boolean contains(int n) { return n == last; } })"},
     {"scan:concrete-drivers", "--max-work 1000000", 10, "\n1 bug\n", R"(
 public class A { public static int f(int b) { int[] t = new int[2]; return t[new java.util.Scanner("" + b).next().length()]; } })"},
     {"scan:symbolic-drivers", "--max-work 1000000", 10, "\n1 bug\n", R"(

@@ -19,7 +19,7 @@ bool is_by_path(const Confirmed& failure) { return failure.by == Confirmed::By::
 
 /// Searches and proofs speak only of the runs that end, so an endless loop says nothing against them.
 bool is_missed_by_search(const Confirmed& failure) {
-  return !is_by_path(failure) && !failure.defect.is_endless_loop();
+  return !is_by_path(failure) && !failure.defect.is_endless_loop() && !is_of_contents(failure);
 }
 
 /// The prover refuses each call of a stub's method in a program with abstract models, so it shows that none runs.

@@ -33,6 +33,11 @@ struct Assessment {
   bool is_refuted = false;         // a confirmed failure contradicts what heapsum has shown
 };
 
+/// Calls under --keeps have shown a wrong result, of which the searches and the proofs of a table say nothing.
+inline bool is_of_contents(const Confirmed& failure) {
+  return failure.by == Confirmed::By::calls && failure.defect.is_of_law();
+}
+
 Assessment assess(const Table& table);
 
 }  // namespace heapsum::verdict

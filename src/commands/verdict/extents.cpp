@@ -55,6 +55,7 @@ report::Extents extents_of(const Table& table, const Assessment& found) {
       lower_to(held_under(coverage_of(premise.gate)),
                premise.is_of_depth ? all.failures : all.invariant);
   for (const Confirmed& failure : table.confirmed()) {
+    if (is_of_contents(failure)) continue;
     const report::Defect& d = failure.defect;
     const bool is_refusal = d.is_warning && !d.kept.refusal.empty();
     lower_to(is_refusal ? held_under(excuse_of(d, found).coverage) : Held::broken,

@@ -26,7 +26,8 @@ Verdict without_defect(const Table& table, Verdict Premise::*of_premise) {
   for (const Premise& premise : table.premises())
     coverage = std::max(coverage, coverage_of(premise.*of_premise));
   for (const Confirmed& failure : table.confirmed())
-    coverage = std::max(coverage, excuse_of(failure.defect, found).coverage);
+    if (!is_of_contents(failure))
+      coverage = std::max(coverage, excuse_of(failure.defect, found).coverage);
   if (coverage == Coverage::open ||
       (!found.rests_on_states && std::ranges::count(found.standings, report::Standing::open) > 0))
     return Verdict::inconclusive;
@@ -34,6 +35,14 @@ Verdict without_defect(const Table& table, Verdict Premise::*of_premise) {
 }
 
 bool is_excused(const Confirmed& failure) { return failure.defect.is_warning; }
+
+/// A law that only names suggest is no violation, unless the user has made it one.
+bool has_violation(const Table& table) {
+  return std::ranges::any_of(table.confirmed(), [](const Confirmed& failure) {
+    const report::Defect& d = failure.defect;
+    return !d.kept.is_law_by_name || !d.is_warning || d.is_known;
+  });
+}
 
 template <typename Failure>
 std::set<FindingKey> keys_of(const std::vector<Failure>& failures) {
@@ -54,15 +63,16 @@ std::vector<std::string> sentences_of(const Table& table, const Assessment& foun
     if (!gap.sentence.empty()) all.push_back(gap.sentence);
   if (const std::size_t n = table.unconfirmed().size(); n > 0)
     say(fmt::format("{} {} unconfirmed", n, n == 1 ? "defect is" : "defects are"));
-  if (found.coverage == Coverage::open && !found.is_proved && table.confirmed().empty())
+  if (found.coverage == Coverage::open && !found.is_proved && !has_violation(table))
     for (const Proved& proof : table.proofs()) say(proof.limit);
   for (const Note& note : table.notes()) say(note.sentence);
   if (found.is_refuted) say(report::kRefutedProof);
   for (const Confirmed& failure : table.confirmed())
-    if (is_excused(failure)) say(excuse_of(failure.defect, found).sentence);
+    if (is_excused(failure) && !is_of_contents(failure))
+      say(excuse_of(failure.defect, found).sentence);
   if (!std::ranges::all_of(table.confirmed(), is_excused)) return all;
   for (const Premise& premise : table.premises())
-    if ((table.confirmed().empty() ? premise.verdict : premise.gate) != Verdict::safe)
+    if ((has_violation(table) ? premise.gate : premise.verdict) != Verdict::safe)
       say(premise.sentence);
   return all;
 }
@@ -185,7 +195,7 @@ bool Table::has_open_beside(const std::vector<report::Defect>& failures) const {
 }
 
 Verdict Table::verdict() const {
-  return held_.confirmed.empty() ? without_defect(*this, &Premise::verdict) : Verdict::violation;
+  return has_violation(*this) ? Verdict::violation : without_defect(*this, &Premise::verdict);
 }
 
 Verdict Table::gate() const {

@@ -247,6 +247,7 @@ struct Run {
   std::vector<std::string> built_claims{}, contents_gaps{};
 
   void walk_first() { broken = by_calls.emplace(targets, settings, end, java.get()).walk_first(); }
+  void test_laws() { by_calls.value().test_laws(); }
   void search() {
     checked = in_rounds(supply, settings, {java.get(), job, broken}, assuming, invariants);
     if (for_page != nullptr && !supply.has_failed())
@@ -259,6 +260,7 @@ struct Run {
   void check_lambdas() { trusted = judge_functions(supply, settings, start, checked); }
   void search_states() { add_built_states(supply, settings, end, java.get(), checked); }
   void search_kept_states() { built_claims = by_calls.value().add_states(checked); }
+  void add_laws() { by_calls.value().add_laws(checked); }
   void prove_contents() {
     if (!pass::kContents.runs()) return;
     ContentsFindings found = add_contents(supply, settings, end, checked);
@@ -301,6 +303,7 @@ struct Step {
 
 constexpr auto kRunSteps = std::to_array<Step>({
     {&Run::walk_first, Step::For::java_with_keeps},
+    {&Run::test_laws, Step::For::java_with_keeps},
     {&Run::search, Step::For::all},
     {&Run::find_idle_loops, Step::For::java},
     {&Run::walk_last, Step::For::java_with_keeps},
@@ -309,6 +312,7 @@ constexpr auto kRunSteps = std::to_array<Step>({
     {&Run::check_lambdas, Step::For::java},
     {&Run::search_states, Step::For::java},
     {&Run::search_kept_states, Step::For::java_with_keeps},
+    {&Run::add_laws, Step::For::java_with_keeps},
     {&Run::prove_contents, Step::For::all},
     {&Run::give_paths, Step::For::java},
     {&Run::check_built, Step::For::built_inputs},

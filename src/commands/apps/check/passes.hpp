@@ -12,6 +12,8 @@ namespace heapsum::check::pass {
 
 /// With --keeps, tests the checkers on brief random walks.
 inline constexpr task::Pass kFirstWalks{"check:first-walks"};
+/// With --keeps, tests the laws of containers and of collections on a JVM.
+inline constexpr task::Pass kLaws{"check:laws"};
 /// Proves the easiest methods first, so that they get few seeded calls.
 inline constexpr task::Pass kQuickProofs{"check:quick-proofs"};
 /// Runs a concrete scan, with at most a fifth of the limits.

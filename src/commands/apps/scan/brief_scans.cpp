@@ -10,6 +10,7 @@
 #include <heapsum/jvm/time_limits.hpp>
 
 #include "collection.hpp"
+#include "contents_laws.hpp"
 #include "hunter.hpp"
 #include "walks.hpp"
 
@@ -71,6 +72,16 @@ class ScansOfList final : public check::BriefScans {
       return found.is_refused || (one.failure && !is_of_program(*one.failure));
     });
     return std::move(found.walks);
+  }
+
+  std::vector<check::WrongResult> test_laws(const std::vector<std::string>& classes) override {
+    if (settings_.trust != jvm::Trust::caged) return {};
+    Settings brief = settings_;
+    brief.methods = {std::from_range, list_.methods};
+    brief.budget.divide_work(kSharesOfCheck);
+    const task::Deadline share =
+        task::deadline_of(brief.budget.timeout_seconds / kSharesOfCheck, task::Clock::now());
+    return wrong_results_of(*list_.project, classes, brief, collection_, std::min(end_, share));
   }
 
   [[nodiscard]] const std::vector<check::ReachedBug>& bugs() const override { return bugs_; }

@@ -2,6 +2,7 @@
 #include "laws.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include <heapsum/base/split.hpp>
 
@@ -10,6 +11,8 @@ namespace heapsum::scan {
 namespace {
 
 constexpr int kFurtherShrinks = 3;
+/// BrokenLaw.java begins the line of a suspect with this.
+constexpr std::string_view kSuspect = "? ";
 
 /// Restates a statement of ContainerCalls.java for the variable of the container.
 std::string call_on(const std::string& variable, std::string statement) {
@@ -133,12 +136,16 @@ class LawSearch {
     if (end.exception != drivers::kBrokenLaw || !end.refused.empty()) return;
     report::Defect d;
     d.label = report::Label::broken_law;
-    d.values = {run.message};
+    const std::vector<std::string> parts =
+        split_at(run.message, std::string("\\n").append(kSuspect));
+    d.values = {parts[0]};
     d.is_on_jvm = true;
     d.replayed_on = "a Java virtual machine";
     d.scenario.statements = driver.value().java(run.draws, drivers::Notation::plain);
     if (wish.law == drivers::Law::container)
-      show_calls_of_container(driver.value().statements(run.draws), run.message, d);
+      show_calls_of_container(driver.value().statements(run.draws), parts[0], d);
+    for (const std::string& suspect : parts | std::views::drop(1))
+      d.values.push_back(std::string(kSuspect) + suspect);
     into.failures.push_back(
         {.defect = std::move(d),
          .traits = driver.value().traits(run.draws),
@@ -160,7 +167,18 @@ Found search_laws(const ConcreteContext& context, const Search& search,
   return LawSearch(context, search, attempt).run();
 }
 
+std::vector<NamedSuspect> suspects_of(const report::Defect& defect) {
+  std::vector<NamedSuspect> all;
+  for (const std::string& line : defect.values | std::views::drop(1))
+    if (const std::size_t end = line.find(") ");
+        line.starts_with(kSuspect) && end != std::string::npos)
+      all.push_back(
+          {line.substr(kSuspect.size(), end + 1 - kSuspect.size()), line.substr(end + 2)});
+  return all;
+}
+
 void locate(report::Defect& defect, const drivers::LawCase& law, const std::string& subject) {
+  defect.values.resize(defect.values.size() - suspects_of(defect).size());
   defect.kind = report::OutcomeKind::assertion_failure;
   defect.exception.clear();
   defect.where = {.line = law.line, .text = law.headline(subject)};

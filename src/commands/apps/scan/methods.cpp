@@ -103,6 +103,33 @@ bool wants_only_laws(const Settings& settings) {
   return settings.shown == std::set{report::Label::broken_law};
 }
 
+bool is_collection(callers::Api& api, const std::string& name) {
+  return api.hierarchy().is_below(name, "java/util/Collection") ||
+         api.hierarchy().is_below(name, "java/util/Map");
+}
+
+std::deque<Group> groups_of_containers(const programs::Project& project,
+                                       const std::vector<std::string>& classes) {
+  programs::Wanted wanted = project.wanted();
+  java_options(wanted).include.clear();
+  const programs::Selection selection(wanted);
+  const callers::Access access = access_to(project);
+  std::deque<Group> groups;
+  for (const std::string& name : classes) {
+    Group& group = group_for(project, name, access, groups);
+    // The preconditions of a contract may rule out the calls of a law.
+    if (!group.clauses.empty() || group.api->find(name) == nullptr) continue;
+    const drivers::Law law =
+        is_collection(*group.api, name) ? drivers::Law::collection : drivers::Law::container;
+    for (drivers::LawCase& one : drivers::law_cases(*group.api, name, selection))
+      if (one.law == law && project.has(one.declared_in)) {
+        group.laws.push_back(std::move(one));
+        break;
+      }
+  }
+  return groups;
+}
+
 std::deque<Group> groups_of(const programs::Project& project, const Settings& settings) {
   const std::set<programs::Entry>& chosen = settings.methods;
   const callers::Access access = access_to(project);

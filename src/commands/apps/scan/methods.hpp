@@ -34,6 +34,11 @@ struct Group {
 /// Takes only the public methods of a class in an archive. A class that overrides a hidden method also gets those that it
 /// inherits, since only they lead there. Chosen methods replace those that the project declares.
 std::deque<Group> groups_of(const programs::Project& project, const Settings& settings);
+/// Returns groups without methods, which have the laws of containers and of collections for these classes. Only --exclude applies.
+std::deque<Group> groups_of_containers(const programs::Project& project,
+                                       const std::vector<std::string>& classes);
+/// The class has an interface of java.util that says what its methods mean.
+bool is_collection(callers::Api& api, const std::string& name);
 /// The user has asked for no other label, so the scan searches for nothing else.
 bool wants_only_laws(const Settings& settings);
 

@@ -46,7 +46,7 @@ class CheckConclusion {
     // A method with a known bug is not safe, although the exit code is 0.
     const bool only_passes =
         f_.verdict == Verdict::violation && f_.gate() <= Verdict::within_bounds;
-    say("", "{}{}", only_passes ? ink_.good("passed") : in_color(f_.gate()), excuses());
+    say("", "{}{}", only_passes ? ink_.good("passed") : in_color(f_.gate()), excuses() + guesses());
     return std::move(all_);
   }
 
@@ -79,11 +79,25 @@ class CheckConclusion {
           f_.suits_built_inputs ? ", and so does --inputs built" : "");
   }
 
+  static bool is_guessed_law(const Defect& d) {
+    return d.kept.is_law_by_name && d.is_warning && !d.is_known;
+  }
+  [[nodiscard]] std::size_t guessed_laws() const {
+    return static_cast<std::size_t>(std::ranges::count_if(f_.defects, is_guessed_law));
+  }
+
+  /// A pass does not stand alone below a wrong result.
+  [[nodiscard]] std::string guesses() const {
+    if (guessed_laws() == 0 || f_.gate() > Verdict::within_bounds) return {};
+    return fmt::format(", apart from {} that method names suggest",
+                       counted(guessed_laws(), "broken law"));
+  }
+
   [[nodiscard]] std::string excuses() const {
     const std::size_t excused =
         f_.counts_only_bugs
             ? static_cast<std::size_t>(std::ranges::count_if(f_.defects, &Defect::is_known))
-            : f_.excused;
+            : f_.excused - guessed_laws();
     if (excused == 0) return {};
     return fmt::format(": {} excused, and {}", counted(excused, "defect is", "defects are"),
                        f_.gate() == Verdict::violation      ? "the others are not"
@@ -176,7 +190,7 @@ class CheckConclusion {
   /// With --keeps, a refusal is the caller's fault.
   [[nodiscard]] Verdict shown_verdict(const MethodCheck& m) const {
     const auto is_other_defect = [&](const Defect& d) {
-      return d.entry == m.entry && d.kept.refusal.empty();
+      return d.entry == m.entry && d.kept.refusal.empty() && !is_guessed_law(d);
     };
     const bool only_refuses = m.extents && m.extents->invariant.kind != Extent::Kind::broken &&
                               m.extents->failures.kind != Extent::Kind::broken &&

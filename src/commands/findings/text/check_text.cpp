@@ -85,14 +85,19 @@ class CheckText {
     if (d.kept.breakage) breakage(d, *d.kept.breakage);
     const bool is_listed =
         f_.has_built_inputs && !d.made_by.empty() && !d.scenario.statements.empty();
-    if (is_listed)
+    // The calls of a law are its whole counterexample.
+    const bool is_wrong_result = d.is_of_law() && d.condition.empty() && !d.values.empty();
+    if (is_listed || is_wrong_result)
       statements(d.scenario.statements);
     else if (!d.made_by.empty())
       lines("calls", {fmt::format("reached by {}", fmt::join(d.made_by, "; "))});
     const bool is_input_plain = brevity_ < Brevity::one_counterexample && !is_by_class_ &&
                                 without_fields(d.condition, d.library_fields) == d.condition;
     const bool has_structure = d.kept.breakage && !style_.verbose;
-    if (!has_structure && (d.made_by.empty() || is_input_plain || wants_whole(style_))) {
+    if (is_wrong_result) {
+      lines("values", {d.values[0]});
+      lines("meaning", {d.values.begin() + 1, d.values.end()});
+    } else if (!has_structure && (d.made_by.empty() || is_input_plain || wants_whole(style_))) {
       lines("values", d.values);
       lines("call", {d.call});
       condition(d);

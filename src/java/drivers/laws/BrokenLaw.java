@@ -25,6 +25,19 @@ public final class BrokenLaw extends java.lang.Error implements java.util.functi
     notes += "\n" + line;
   }
 
+  /** Adds a last line for a method that may have the fault, the likeliest first. `meaning` continues "it". */
+  BrokenLaw suspect(java.lang.reflect.Method method, String meaning) {
+    note("? " + signatureOf(method) + " " + meaning);
+    return this;
+  }
+
+  /** Returns such as "add(int,Object)". */
+  static String signatureOf(java.lang.reflect.Method method) {
+    java.util.StringJoiner all = new java.util.StringJoiner(",", method.getName() + "(", ")");
+    for (Class<?> type : method.getParameterTypes()) all.add(type.getSimpleName());
+    return all.toString();
+  }
+
   /** Returns that name to a fuzzer, which cannot name this class. */
   @Override public String get() {
     return subject;

@@ -51,6 +51,20 @@ public final class ContainerConvention {
   int size() { return elements.size(); }
   boolean countsFromZero() { return !"be 1".equals(answers.get(BASE)); }
 
+  boolean holdsKeyTwice() { return new java.util.HashSet<>(elements).size() < size(); }
+  String meaningOf(ContainerLaw.Named named) { return meanings.getOrDefault(named.label, PHRASES.getOrDefault(named.meaning, "take the next element")); }
+
+  /** The results of a lookup for all keys or indices decide that of the other observer. */
+  boolean showsAsMuch(String lookup, String other) {
+    if (other.matches("get|values|containsValue")) return lookup.matches("get|values");
+    if (other.matches("getAt|peek|getFirst|getLast|indexOf|lastIndexOf") || other.equals("toArray") && hasEnds)
+      return lookup.equals("getAt") || lookup.equals("toArray") && (hasIndices || has("addFirst"));
+    return other.matches("size|toArray") && holdsKeyTwice() ? lookup.matches("getAt|toArray") : !lookup.equals("values");
+  }
+
+  /** If nothing counts the entries, only the removal of one shows that a map holds a key twice, and does not just keep the old value. */
+  private boolean mayRemoveAll() { return !isMap || has("size", "toArray"); }
+
   private String answer(String question, String... options) {
     if (options.length == 1) return options[0];
     if (answers.containsKey(question)) return answers.get(question);
@@ -103,7 +117,7 @@ public final class ContainerConvention {
       case "removeFirst": case "removeLast": case "getFirst": case "getLast": expect(element(), elements, meaning, null); break;
       case "remove": case "removeKey": remove(key); break;
       case "put": put(key, made.arguments[1]); break;
-      case "get": if (!elements.contains(key)) expectNone(law.values); else if (entries.containsKey(key)) expect(made.outcome, entries, "get", null, key); break;
+      case "get": get(key); break;
       case "find": if (elements.contains(key)) expect(made.outcome, elements, "get", elements.indexOf(key)); else expectNone(law.keys); break;
       case "contains": expect(made.outcome, elements, "contains", null, key); break;
       case "containsValue": if (entries.size() == size()) expect(made.outcome, entries, meaning, null, key); break;
@@ -230,6 +244,13 @@ public final class ContainerConvention {
     return ANY;
   }
 
+  private void get(Object key) {
+    if (!elements.contains(key)) expectNone(law.values);
+    else if (entries.containsKey(key)) expect(made.outcome, entries, "get", null, key);
+    else if (!isRefused() && !law.values.contains(made.outcome))
+      throw new BrokenLaw("%s(%s) returns %s, which was never put, although the key is held", made.named.method.getName(), key, made.outcome);
+  }
+
   private void put(Object key, Object value) {
     String equal = "get the new value";
     if (elements.contains(key)) {
@@ -253,7 +274,7 @@ public final class ContainerConvention {
     int count = java.util.Collections.frequency(elements, key);
     if (count == 0 && isRefused()) return;
     String subject = "among equal elements, " + made.named.label, which = "remove the first";
-    if (count > 1) which = hasEnds || has("poll", "peek") ? answer(subject, which, ALL, "remove the last") : answer(subject, which, ALL);
+    if (count > 1 && mayRemoveAll()) which = hasEnds || has("poll", "peek") ? answer(subject, which, ALL, "remove the last") : answer(subject, which, ALL);
     if (entries.containsKey(key)) {
       Object result = among(law.values);
       if (result != ANY && !answer("the result of " + made.named.label, "be the value", "be the key").equals("be the value")) result = ANY;
@@ -299,7 +320,7 @@ public final class ContainerConvention {
       return;
     }
     String subject = "among equal elements, " + made.named.label;
-    boolean takesAll = java.util.Collections.frequency(elements, key) > 1 && answer(subject, "remove one", ALL).equals(ALL);
+    boolean takesAll = java.util.Collections.frequency(elements, key) > 1 && mayRemoveAll() && answer(subject, "remove one", ALL).equals(ALL);
     expect(isMap ? ANY : element(), elements, "remove", index);
     if (isRefused()) return;
     if (takesAll) elements.removeAll(java.util.Collections.singleton(key));

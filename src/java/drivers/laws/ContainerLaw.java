@@ -42,6 +42,11 @@ public final class ContainerLaw {
   private java.util.List<ContainerConvention> conventions = new java.util.ArrayList<>();
   /** The latest failure, since the last change, of a convention that counts from 0. People expect that one. */
   private BrokenLaw usualFailure;
+  /** The failure by a key's old value, after which all conventions hold a key twice. */
+  private BrokenLaw oldValueFailure;
+  private Made usuallyWrong, latestChange;
+  /** The law is broken, and further calls only look for the cause. */
+  private boolean isBlaming;
 
   private ContainerLaw(Object actual) {
     this.actual = actual;
@@ -74,13 +79,14 @@ public final class ContainerLaw {
 
   /** Calls each observer with each index, element and value of the run. Returns whether any call has changed the container. */
   public boolean check() {
-    for (Named one : byLabel.values()) {
-      if (one.changes || one.meaning.equals("isFull")) continue;
-      if (one.method.getParameterCount() == 0) observe(one);
-      else if (one.meaning.equals("getAt")) for (int i = 0; i <= size(); i++) observe(one, i);
-      else for (Object known : (one.meaning.equals("containsValue") ? values : keys).toArray()) observe(one, known);
-    }
+    for (Named one : byLabel.values()) if (!one.changes && !one.meaning.equals("isFull")) observeAll(one);
     return !called.isEmpty();
+  }
+
+  private void observeAll(Named one) {
+    if (one.method.getParameterCount() == 0) observe(one);
+    else if (one.meaning.equals("getAt")) for (int i = 0; i <= size(); i++) observe(one, i);
+    else for (Object known : (one.meaning.equals("containsValue") ? values : keys).toArray()) observe(one, known);
   }
 
   private void assume(String label, String text) {
@@ -105,9 +111,7 @@ public final class ContainerLaw {
     String name = label.split("\\(")[0];
     for (java.lang.reflect.Method method : methods) {
       if (!method.getName().equals(name) || method.isSynthetic()) continue;
-      java.util.StringJoiner full = new java.util.StringJoiner(",", name + "(", ")");
-      for (Class<?> type : method.getParameterTypes()) full.add(type.getSimpleName());
-      if (label.equals(name) || label.equals(full.toString())) return method;
+      if (label.equals(name) || label.equals(BrokenLaw.signatureOf(method))) return method;
     }
     return null;
   }
@@ -206,6 +210,7 @@ public final class ContainerLaw {
     called.add(named.label);
     usualFailure = null;
     explain(made);
+    latestChange = made;
     if (byMeaning.containsKey("size")) observe(byMeaning.get("size"));
     if (size() <= SMALL) check();
   }
@@ -236,8 +241,52 @@ public final class ContainerLaw {
     }
     if (first != null) calls.show(first, made, expected);
     if (made.named.changes || made.named.writes) calls.add(made);
-    if (usual != null) usualFailure = usual;
-    if (left.isEmpty()) throw usualFailure == null ? first : usualFailure;
+    if (usual != null) {
+      usualFailure = usual;
+      usuallyWrong = made;
+    }
+    if (left.isEmpty()) {
+      if (oldValueFailure != null && asksForRemovedKey(made)) throw oldValueFailure;
+      throw usualFailure == null ? blamed(first, made.named) : blamed(usualFailure, usuallyWrong.named);
+    }
+    if (oldValueFailure == null && made.named.meaning.equals("get") && holdKeyTwice(left) && !holdKeyTwice(conventions)) {
+      oldValueFailure = suspect(first, latestChange.named, made.named);
+      usualFailure = null;
+    }
     conventions = left;
+  }
+
+  private static boolean holdKeyTwice(java.util.List<ContainerConvention> all) {
+    for (ContainerConvention one : all) if (!one.holdsKeyTwice()) return false;
+    return true;
+  }
+
+  private boolean asksForRemovedKey(Made made) {
+    return latestChange.named.meaning.startsWith("remove")
+        && (latestChange.arguments.length == 0 || java.util.Arrays.equals(made.arguments, latestChange.arguments));
+  }
+
+  /** Adds the suspects. Either the call is wrong, or the change before it was. A further lookup may tell which. */
+  private BrokenLaw blamed(BrokenLaw failure, Named wrong) {
+    if (isBlaming || latestChange == null) return suspect(failure, wrong);
+    isBlaming = true;
+    boolean isStateRight = false;
+    for (Named one : byLabel.values()) {
+      if (one == wrong || !" contains find get getAt toArray values ".contains(" " + one.meaning + " ")) continue;
+      if (wrong.changes) return suspect(failure, wrong);
+      try {
+        observeAll(one);
+      } catch (BrokenLaw | StackOverflowError e) {
+        return suspect(failure, latestChange.named);
+      }
+      isStateRight |= conventions.get(0).showsAsMuch(one.meaning, wrong.meaning);
+    }
+    if (isStateRight) return suspect(failure, wrong);
+    return wrong.changes ? suspect(failure, wrong, latestChange.named) : suspect(failure, latestChange.named, wrong);
+  }
+
+  private BrokenLaw suspect(BrokenLaw failure, Named... some) {
+    for (Named one : some) failure.suspect(one.method, conventions.get(0).meaningOf(one).replaceFirst(" ", "s "));
+    return failure;
   }
 }

@@ -143,7 +143,11 @@ public final class ReferenceLaw implements java.lang.reflect.InvocationHandler {
     if (name.equals("equals")) arguments = new Object[] {expected};  // the caller passes the proxy
     Deviations.Call call = deviations.begin(path, method, arguments, view == this ? CollectionLaw.contents(expected) : null);
     Object head = deviations.isOfHead(call) ? ((java.util.Queue<?>) actual).peek() : null;
-    return follow(call, outcome(actual, method, arguments), head);
+    try {
+      return follow(call, outcome(actual, method, arguments), head);
+    } catch (BrokenLaw e) {
+      throw origin.isEmpty() ? e.suspect(method, "behaves as in the JDK's collections") : e;
+    }
   }
 
   /** Makes the call on the reference, and compares. Returns what the caller of a proxy gets. */

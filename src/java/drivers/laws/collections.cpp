@@ -103,9 +103,9 @@ Expression LawPlanner::compare(Compared on) {
   std::erase_if(adding, [](const classfile::Method* m) {
     return m->name != "put" && (m->name != "add" || m->type->parameters.size() > 1);
   });
-  const Methods thrice(3, adding.at(0));
-  for (std::size_t n = 0; n < (on.type == "java/util/Queue" ? kQueued : kAdded); ++n)
-    add_step(on, thrice, thrice.size());
+  for (std::size_t n = 0; !adding.empty() && n < (on.type == "java/util/Queue" ? kQueued : kAdded);
+       ++n)
+    add_step(on, Methods(3, adding[0]), 3);
   add_steps(on, kMethodsOfWhole, kViews);
   return law_call({"ReferenceLaw", "check", "(Ljava/lang/Object;)Z"}, {}, {on.object});
 }
@@ -120,6 +120,7 @@ LawPlanner::Methods LawPlanner::methods_of(const Compared& on) {
     if (!k->is_interface()) continue;
     for (const classfile::Method& m : k->file->methods)
       if (has_comparable_effect(m) &&
+          (on.depth > 0 || !std::ranges::contains(p_.wish_.excluded, m.name)) &&
           (has_equality || (m.name != "equals" && m.name != "hashCode")) &&
           !(on.is_of_map && m.name.starts_with("add")) &&
           seen.emplace(m.name, m.descriptor.substr(0, m.descriptor.find(')'))).second)

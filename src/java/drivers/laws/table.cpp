@@ -150,9 +150,9 @@ void add_heir_of_collection(Api& api, const classfile::ClassFile& c, std::vector
     }
 }
 
-/// A container has its law at the method that counts its elements, or else at the first that inserts one.
-void add_container(Api& api, const classfile::ClassFile& c, const programs::Selection& selection,
-                   std::vector<LawCase>& all) {
+/// Returns the names of the methods that a law must not call.
+std::vector<std::string> excluded_names(Api& api, const classfile::ClassFile& c,
+                                        const programs::Selection& selection) {
   std::vector<std::string> excluded;
   std::set<std::string_view> kept;  // the law goes by names, so one overload keeps all
   for (const auto& [owner, m] : api.methods(c)) {
@@ -163,6 +163,12 @@ void add_container(Api& api, const classfile::ClassFile& c, const programs::Sele
       kept.insert(m->name);
   }
   std::erase_if(excluded, [&](const std::string& name) { return kept.contains(name); });
+  return excluded;
+}
+
+/// A container has its law at the method that counts its elements, or else at the first that inserts one.
+void add_container(Api& api, const classfile::ClassFile& c, std::vector<std::string> excluded,
+                   std::vector<LawCase>& all) {
   const std::optional<Container> container = container_of(api, c, excluded);
   if (!container) return;
   const NamedMethod& at = *std::ranges::min_element(container->methods, {}, [](const auto& m) {
@@ -265,7 +271,10 @@ std::vector<LawCase> law_cases(Api& api, const std::string& of_class,
                        m->code->line_of(0).value_or(0)});
   }
   add_heir_of_collection(api, c, all);
-  add_container(api, c, selection, all);
+  const std::vector<std::string> excluded = excluded_names(api, c, selection);
+  for (LawCase& one : all)
+    if (one.law == Law::collection) one.excluded = excluded;
+  add_container(api, c, excluded, all);
   add_comparator_constants(c, all);
   all.append_range(checkers_of(api, c, callers::CheckerSign::own_name));
   std::erase_if(all, [&](const LawCase& one) {

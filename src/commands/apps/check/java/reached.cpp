@@ -115,7 +115,10 @@ void add_reached(const Supply& supply, const Settings& settings,
 
 void mark_excused(const Settings& settings, const std::vector<Defect*>& defects) {
   if (settings.failing && settings.scans != nullptr) settings.scans->mark_known(defects);
-  if (settings.excuses_refusals) return excuse_refusals(defects);
+  if (settings.excuses_refusals) {
+    excuse_refusals(defects);
+    return excuse_guessed_laws(settings, defects);
+  }
   if (!settings.failing || (settings.scans == nullptr && !settings.has_built_inputs)) return;
   for (Defect* d : defects)
     d->is_warning =

@@ -53,6 +53,14 @@ report::Verdict apart_from_refusals(const Settings& settings, const verdict::Tab
   return excused.gate();
 }
 
+void excuse_guessed_laws(const Settings& settings, const std::vector<report::Defect*>& defects) {
+  for (report::Defect* d : defects)
+    if (d->kept.is_law_by_name && !settings.requires_contents) {
+      d->is_warning = true;
+      d->label_reason += "; only --contents or --fail-on law counts it";
+    }
+}
+
 void excuse_refusals(const std::vector<report::Defect*>& defects) {
   for (report::Defect* d : defects) {
     if (!d->kept.refusal.empty()) {

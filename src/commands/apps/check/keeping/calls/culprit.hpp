@@ -17,6 +17,9 @@ class Culprits {
   /// `entries` has each checked method as its callers name it.
   Culprits(callers::Api& api, const Settings& settings, std::vector<programs::Entry> entries);
 
+  /// Returns the checked method that the call runs.
+  [[nodiscard]] std::optional<std::size_t> index_of(const callers::Call& call) const;
+
   /// Returns the checked method whose last call has broken one of its own operands, while no other object took part.
   [[nodiscard]] std::optional<std::size_t> plain_culprit(const BreakingCalls& found) const;
 
@@ -27,7 +30,6 @@ class Culprits {
   void add(const BreakingCalls& found, std::span<CheckedMethod> checked) const;
 
  private:
-  [[nodiscard]] std::optional<std::size_t> index_of(const callers::Call& call) const;
   [[nodiscard]] std::optional<std::size_t> culprit_of(const BreakingCalls& found,
                                                       std::span<CheckedMethod> checked) const;
   [[nodiscard]] static bool is_plain(const BreakingCalls& found);

@@ -8,6 +8,7 @@
 #include <heapsum/apps/check/brief_scans.hpp>
 #include <heapsum/projects/selection.hpp>
 
+#include "broken_laws.hpp"
 #include "explanation.hpp"
 #include "keeping/verdicts.hpp"
 #include "passes.hpp"
@@ -52,11 +53,14 @@ KeptByCalls::KeptByCalls(const programs::TargetList& list, const Settings& setti
       searcher_(list, settings, end, java),
       entries_(resolved_entries(list, budget())) {}
 
+bool KeptByCalls::may_call() const {
+  return settings_.scans != nullptr && settings_.has_second_opinion && settings_.admits_walks &&
+         settings_.trust == jvm::Trust::caged && !budget().is_expired();
+}
+
 /// Under a selection, nothing shows that the other methods keep the shape that --assume-tree states.
 bool KeptByCalls::has_walks() const {
-  return settings_.scans != nullptr && settings_.has_second_opinion && settings_.admits_walks &&
-         settings_.trust == jvm::Trust::caged && !budget().is_expired() &&
-         !(settings_.is_selection && list_.project->wanted().assumes_tree);
+  return may_call() && !(settings_.is_selection && list_.project->wanted().assumes_tree);
 }
 
 void KeptByCalls::announce(const report::Defect& d) const {
@@ -77,6 +81,20 @@ std::set<std::size_t> KeptByCalls::walk_first() {
         culprit && broken.insert(*culprit).second)
       announce(culprits_.defect_of(calls, *culprit));
   return broken;
+}
+
+/// A break that fails the check anyway explains the wrong results that follow it. A baseline or --fail-on may excuse that break.
+void KeptByCalls::test_laws() {
+  const bool is_broken = !settings_.failing && std::ranges::any_of(found_, [&](const auto& calls) {
+    return culprits_.plain_culprit(calls).has_value();
+  });
+  const bool is_wanted = settings_.ignored.empty() || settings_.requires_contents;
+  if (is_wanted && !is_broken && may_call() && pass::kLaws.runs())
+    wrong_results_ = settings_.scans->test_laws(classes_with_checkers(list_, searcher_->api()));
+}
+
+void KeptByCalls::add_laws(std::span<CheckedMethod> checked) {
+  BrokenLaws(*list_.project, searcher_->api(), culprits_, entries_).add(wrong_results_, checked);
 }
 
 void KeptByCalls::add_walks(std::span<CheckedMethod> checked) {

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The passes of --keeps that make calls: walks before and after the searches, and the search of states.
+// The passes of --keeps that make calls: walks before and after the searches, the laws of containers, and the search of states.
 #pragma once
 
 #include <set>
 #include <string>
 #include <vector>
+
+#include <heapsum/apps/check/brief_scans.hpp>
 
 #include "culprit.hpp"
 #include "states/built_states.hpp"
@@ -19,12 +21,17 @@ class KeptByCalls {
 
   /// Returns the methods that brief walks show to break a checker.
   std::set<std::size_t> walk_first();
+  /// Tests the laws of containers and of collections, before the searches can use up the time.
+  void test_laws();
   /// Adds what those walks have found. If no defect counts then, longer walks attack the verdicts.
   void add_walks(std::span<CheckedMethod> checked);
   /// Looks for calls to each break that has none. Returns what holds of each class that is neither proved nor broken.
   std::vector<std::string> add_states(std::span<CheckedMethod> checked);
+  /// Adds the wrong results that `test_laws` has found.
+  void add_laws(std::span<CheckedMethod> checked);
 
  private:
+  [[nodiscard]] bool may_call() const;
   [[nodiscard]] bool has_walks() const;
   [[nodiscard]] Budget budget() const { return settings_.how.budget.until(end_); }
   void announce(const report::Defect& d) const;
@@ -36,6 +43,7 @@ class KeptByCalls {
   const std::vector<programs::Entry> entries_;
   const Culprits culprits_{searcher_->api(), settings_, entries_};
   std::vector<BreakingCalls> found_;
+  std::vector<WrongResult> wrong_results_;
 };
 
 }  // namespace heapsum::check
