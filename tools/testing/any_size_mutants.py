@@ -4,7 +4,7 @@ import itertools
 import random
 import re
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from any_size_sites import Edit, Role, Site, java_edits, java_sites, javalite_edits, javalite_sites
@@ -42,16 +42,26 @@ def above(subject: Subject, edit: Edit, sites: list[Site], threshold: int) -> Ed
     return Edit(f"{edit.operator}-above{threshold}", site.start, site.end, choice)
 
 
+def described(text: str, edit: Edit) -> str:
+    line = text.count("\n", 0, edit.start) + 1
+    return " ".join(f"line {line}: `{text[edit.start:edit.end]}` becomes `{edit.new}`".split())
+
+
+def in_turns(groups: Iterable[list[Mutant]], choices: random.Random) -> list[Mutant]:
+    """Returns one random mutant of each group, then a second one of each, and so on."""
+    turns = [choices.sample(group, len(group)) for group in groups]
+    choices.shuffle(turns)
+    return [mutant for turn in itertools.zip_longest(*turns) for mutant in turn if mutant]
+
+
 def applied(subject: Subject, edit: Edit, number: int) -> Iterator[Mutant]:
     """Yields the mutant once for each entry that it concerns."""
     text = subject.text
     section = section_at(text, edit.start)
     entries = {"Insertion": subject.entries[:1], "Deletion": subject.entries[1:]}.get(section, subject.entries)
-    line = text.count("\n", 0, edit.start) + 1
-    change = " ".join(f"line {line}: `{text[edit.start:edit.end]}` becomes `{edit.new}`".split())
     for entry in entries:
         yield Mutant(subject, f"{subject.source.stem}-{section.lower()}-{edit.operator}-{number}-{entry}",
-                     text[:edit.start] + edit.new + text[edit.end:], entry, change)
+                     text[:edit.start] + edit.new + text[edit.end:], entry, described(text, edit))
 
 
 def mutants(subject: Subject, seed: int) -> list[Mutant]:
@@ -64,7 +74,4 @@ def mutants(subject: Subject, seed: int) -> list[Mutant]:
         for threshold in subject.thresholds:
             if late := above(subject, edit, sites, threshold):
                 groups[threshold] += applied(subject, late, number)
-    choices = random.Random(f"{seed} {subject.file}")
-    turns = [choices.sample(group, len(group)) for group in groups.values()]
-    choices.shuffle(turns)
-    return [mutant for turn in itertools.zip_longest(*turns) for mutant in turn if mutant]
+    return in_turns(groups.values(), random.Random(f"{seed} {subject.file}"))

@@ -76,14 +76,18 @@ def with_fuel(text: str) -> str:
     return before + mark + code
 
 
-def compiled(texts: dict[int, tuple[str, str]], folder: Path, *more: Path) -> None:
+def written(texts: dict[int, tuple[str, str]], folder: Path) -> list[Path]:
     """Puts the class with the number n into the package mn."""
     sources = []
     for n, (name, text) in texts.items():
         sources.append(folder / f"m{n}" / f"{name}.java")
         sources[-1].parent.mkdir(parents=True)
         sources[-1].write_text(f"package m{n}; {text}")
-    subprocess.run(["javac", "-g", "-d", folder / "classes", *more, *sources], check=True)
+    return sources
+
+
+def compiled(texts: dict[int, tuple[str, str]], folder: Path, *more: Path) -> None:
+    subprocess.run(["javac", "-g", "-d", folder / "classes", *more, *written(texts, folder)], check=True)
 
 
 def exit_code(options: argparse.Namespace, folder: Path, n: int, mutant: Mutant) -> int:

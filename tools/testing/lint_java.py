@@ -16,6 +16,7 @@ TEST_PROGRAMS: dict[Path, tuple[str, ...]] = {
     ROOT / "proofs-tests/java/analysis": ("-sourcepath", f"{ROOT}/proofs-tests/java/input_classes", "--add-exports",
                                           "java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED"),
     ROOT / "proofs-tests/bench/any-size/judge": (),
+    ROOT / "proofs-tests/bench/contents/judge": ("-sourcepath", f"{ROOT}/proofs-tests/bench/any-size/judge"),
     ROOT / "proofs-tests/cli/ownership": (),
     ROOT / "proofs-tests/java/input_classes": (),
     ROOT / "proofs-tests/java/library/java/lang": (),
