@@ -25,8 +25,11 @@ std::optional<DataField> sentinel_of(const ContainerClass& of) {
   const auto target = method == of.members.end() ? nullptr : method->target();
   if (!target || target->program.assumptions.empty()) return std::nullopt;
   const auto plan = task::plan_of(*target);
-  return plan && plan.value().roles.end ? data_field(*target, *plan.value().roles.end)
-                                        : std::nullopt;
+  if (!plan) return std::nullopt;
+  // The elements of a ring hang on its sentinel.
+  const auto &end = plan.value().roles.end, &root = plan.value().root;
+  return end && root && root != end && plan.value().links.size() > 1 ? data_field(*target, *end)
+                                                                     : std::nullopt;
 }
 
 /// The constructor gives each field of the receiver that can hold a node only null, or the sentinel.
@@ -97,6 +100,8 @@ contents::Answer answer_for(const ClassMember& member, const ContainerClass& of,
   if (!syntax::keeps_invariants(target.program)) return open("no invariant is about it");
   const task::Task task{target, settings, {}, end};
   contents::Answer answer = of_provers(task, {member.roles, *entries});
+  if (answer.kind == AnswerKind::not_covered && operation == contents::Operation::construct)
+    return open("");
   return answer.kind != AnswerKind::proved && budget.is_expired() ? stopped() : answer;
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <functional>
 #include <future>
 #include <map>
 #include <ranges>
@@ -38,6 +39,10 @@ constexpr const char *kUnprovedMethod = "its contents are not proved, which --co
                      *kUnprovedClass =
                          "the contents of its class are not proved, which --contents asks for";
 
+bool is_no_constructor(contents::Operation operation) {
+  return operation != contents::Operation::construct;
+}
+
 void require(const Settings& settings, verdict::Table& table, const char* sentence) {
   if (settings.requires_contents)
     table.add(verdict::Premise{.sentence = sentence, .is_of_contents = true});
@@ -70,7 +75,7 @@ class ClassClaims {
         m.member = &*at;
     const auto has_role = [](const Method& m) {
       return m.member != nullptr && !m.member->roles.empty() &&
-             m.member->roles[0].operation != contents::Operation::construct;
+             is_no_constructor(m.member->roles[0].operation);
     };
     if (!has_container_roles(class_.members) ||
         (!settings.requires_contents && std::ranges::none_of(methods_, has_role)))
@@ -90,7 +95,8 @@ class ClassClaims {
   }
 
   /// Returns the gaps of the class.
-  std::vector<std::string> add() {
+  std::vector<std::string> add(const programs::TargetList& list) {
+    is_single_entry_ = list.project && !list.project->wanted().entry.empty();
     const std::string& why_not_plain = class_.storage.value().why_not_plain;
     if (why_not_plain.empty()) prove_all();
     for (Method& m : methods_) {
@@ -172,12 +178,17 @@ class ClassClaims {
     std::vector<std::string> gaps;
     std::vector<Method> all = methods_;
     if (settings_.requires_contents) {
-      if (std::ranges::none_of(all, shows))
-        for (const Method& m : unselected(contents::shows_entries, false)) all.push_back(m);
+      // A proof for a sequence is cheap, and says little until the other methods agree on its ends and indices.
+      const bool needs_all = is_single_entry_ && std::ranges::any_of(all, [](const Method& m) {
+                               return is_proved(m.answer) && !m.answer->is_of_tree;
+                             });
+      if (needs_all || std::ranges::none_of(all, shows))
+        for (const Method& m :
+             unselected(needs_all ? is_no_constructor : contents::shows_entries, needs_all))
+          all.push_back(m);
       if (std::ranges::none_of(all, shows))
         gaps.emplace_back("no method is proved to look an entry up or to take one");
-      const auto made = unselected(
-          [](contents::Operation o) { return o == contents::Operation::construct; }, true);
+      const auto made = unselected(std::not_fn(is_no_constructor), true);
       if (!std::ranges::all_of(made, is_proved, &Method::answer))
         gaps.emplace_back("it is not proved that a new object is empty");
     }
@@ -194,6 +205,7 @@ class ClassClaims {
   std::vector<Method> methods_;
   const Settings& settings_;
   const task::Deadline end_;
+  bool is_single_entry_ = false;
 };
 
 }  // namespace
@@ -220,7 +232,7 @@ ContentsFindings add_contents(const Supply& supply, const Settings& settings, ta
     }
     containers.push_back(*claims.storage());
     const std::string& entry = methods[0].table.search().value().row.entry;
-    for (const std::string& gap : claims.add())
+    for (const std::string& gap : claims.add(supply.list()))
       found.gaps.push_back(
           fmt::format("{}: {}", entry.substr(0, entry.rfind('.', entry.find('('))), gap));
     found.trusted.merge(claims.trusted());

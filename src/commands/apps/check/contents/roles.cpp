@@ -77,7 +77,9 @@ class RoleMatcher {
       });
     };
     auto insertion = first_insertion(drivers::meanings_of_list_or_set(), "E");
-    if (insertion == shape.methods.end()) {
+    // `insert(int, int)` of a list takes an index.
+    if (insertion == shape.methods.end() &&
+        (!shape.name.contains("List") || shape.name.contains("Map"))) {
       insertion = first_insertion(drivers::meanings_of_map(), "EV");
       is_map_ = insertion != shape.methods.end();
     }
