@@ -63,6 +63,8 @@ struct Role {
   /// How many copies of one key the class is expected to hold.
   enum class Copies : std::uint8_t { any, one, many };
   Copies copies = Copies::any;
+  /// The interface wants null or false where there is no element or no room, and otherwise a throw.
+  bool has_special_value = false;
 };
 
 /// Returns the words that continue "it": "removes its argument".

@@ -17,8 +17,6 @@ namespace heapsum::prover {
 struct SequenceTask {
   SizeTask method;  // its invariants are only assumed, and its refusals do not count
   const contents::Question& question;
-  /// Under an interface of java.util, it returns false or null where others throw, as `offer` and `poll` do.
-  bool returns_special_value = false;
   std::set<syntax::FieldOf> boxes{};  // the field that holds the value, for each class of boxes
   std::function<std::string(syntax::ClassId)> name_of_class{};
 };

@@ -103,8 +103,6 @@ struct UsedCells {
     Layout::Capacity capacity{old.cells, c.name_of(array) + ".length"};
     if (form == Form::open_ring)
       capacity = {t.sum(old.cells, t.number(-1)), capacity.name + " - 1"};
-    if (form == Form::span && start)
-      capacity = {t.minus(old.cells, old.start), capacity.name + " - " + c.name_of(start->field)};
     return {name(),
             type,
             columns,

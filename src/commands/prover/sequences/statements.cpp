@@ -103,7 +103,7 @@ class StatementsOfRole {
 
   /// Under java.util, the name of the method decides between a throw and a special value.
   [[nodiscard]] Case refusal(Case one, Results special) const {
-    const bool is_special = c_.task.returns_special_value;
+    const bool is_special = role_.has_special_value;
     if (!is_of_jdk() || is_special) one.results = std::move(special);
     one.may_throw = !is_of_jdk() || !is_special;
     return one;
@@ -121,7 +121,8 @@ class StatementsOfRole {
     std::vector<Layout::Capacity> capacities;
     if (layout_.capacity) capacities.push_back(*layout_.capacity);
     for (const syntax::FieldOf& f : c_.fields(syntax::Type::Kind::integer))
-      if (c_.is_fixed(f)) capacities.push_back({c_.initial(f), c_.name_of(f)});
+      if (c_.is_fixed(f) && c_.always(t_.at_most(n_, c_.initial(f))))
+        capacities.push_back({c_.initial(f), c_.name_of(f)});
     for (const auto& [most, text] : capacities)
       s.cases.push_back(refusal({.text = fmt::format("it holds at least {} elements", text),
                                  .when = t_.at_most(most, n_),
@@ -215,9 +216,8 @@ class StatementsOfRole {
                               ? "its place in the rising order"
                               : "its place in the falling order"));
     at_either_end(Edit::Kind::insert);
-    const bool is_set = role_.copies == Copies::one;
-    if (!is_set && (role_.copies == Copies::many || is_of_jdk())) return;
-    const std::vector<Statement> plain = is_set ? std::exchange(all_, {}) : all_;
+    if (role_.copies != Copies::one) return;
+    const std::vector<Statement> plain = std::exchange(all_, {});
     for (const Found& found : occurrences(Searches::From::front))
       for (Statement s : plain) {
         s.cases.insert(s.cases.begin(),
@@ -256,9 +256,10 @@ class StatementsOfRole {
 
   std::vector<Found> occurrences(Searches::From from) {
     std::vector<Found> all = searches_.occurrences(argument('E'), from);
-    // A comparison that never holds would make any denial right.
+    // Java's containers compare objects by equals. A comparison that never holds would make any denial right.
     std::erase_if(all, [&](const Found& one) {
-      return (is_of_jdk() && one.compared_by == "==") || c_.always(t_.equal(one.position, n_));
+      return (c_.m.program.is_from_class_files() && one.compared_by == "==") ||
+             c_.always(t_.equal(one.position, n_));
     });
     return all;
   }

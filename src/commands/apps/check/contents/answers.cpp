@@ -2,6 +2,7 @@
 #include "answers.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/task/folding.hpp>
@@ -50,6 +51,16 @@ bool links_no_node(const DataFlows& flows, const ContainerClass& of) {
          (stores_only(std::nullopt) || stores_only(sentinel_of(of)));
 }
 
+/// Each argument of the constructor is kept in the receiver, as a comparator is, or gives the length of an array.
+bool has_only_settings(const DataFlows& flows, std::size_t parameters) {
+  DataSources used = flows.lengths;
+  for (const auto& [f, sources] : flows.stored)
+    if (f.of == DataField::Of::receiver) used.insert_range(sources);
+  return std::ranges::all_of(std::views::iota(0UZ, parameters), [&](std::size_t i) {
+    return used.contains({DataSource::Kind::parameter, i});
+  });
+}
+
 contents::Answer contents_on_trees(const task::Task& task, const unfold::Plan& plan,
                                    const contents::Question& question) {
   const auto source = task.target.front_end();
@@ -86,8 +97,14 @@ contents::Answer answer_for(const ClassMember& member, const ContainerClass& of,
   const auto open = [&](std::string why) {
     return contents::Answer{AnswerKind::open, operation, std::move(why)};
   };
-  if (operation == contents::Operation::construct && links_no_node(member.flows.value(), of))
-    return {AnswerKind::proved, operation, "it makes an empty object"};
+  if (operation == contents::Operation::construct) {
+    const DataFlows& flows = member.flows.value();
+    if (!has_only_settings(flows, member.parameters)) return open("an argument may be an element");
+    if (links_no_node(flows, of))
+      return {AnswerKind::proved, operation,
+              flows.may_throw ? "it makes an empty object, or throws and makes none"
+                              : "it makes an empty object"};
+  }
   const Budget budget = settings.budget.until(end);
   const auto stopped = [&] {
     return open(sentence_of(budget.is_cancelled() ? ProofLimit::interrupt : ProofLimit::timeout));

@@ -29,13 +29,6 @@ std::set<syntax::FieldOf> fields_of_boxes(const report::FrontEnd& source) {
   return all;
 }
 
-/// These methods of java.util's queues have a twin that throws.
-bool returns_special_value(const std::string& entry) {
-  const std::string_view method = std::string_view(entry).substr(0, entry.find('('));
-  const std::string_view name = method.substr(method.rfind('.') + 1);
-  return name.starts_with("offer") || name.starts_with("poll") || name.starts_with("peek");
-}
-
 }  // namespace
 
 contents::Answer contents_by_positions(const task::Task& task, const contents::Question& question) {
@@ -45,10 +38,10 @@ contents::Answer contents_by_positions(const task::Task& task, const contents::Q
   const auto source = task.target.front_end();
   const syntax::Roles roles = source->roles();
   const ProofWork work = work_of_positions(task);
-  prover::SequenceProof proof = prover::prove_sequence(
-      {size_task(task, roles, *source), question, returns_special_value(source->entry()),
-       fields_of_boxes(*source), std::bind_front(&report::FrontEnd::class_name, source.get())},
-      work.limits());
+  prover::SequenceProof proof =
+      prover::prove_sequence({size_task(task, roles, *source), question, fields_of_boxes(*source),
+                              std::bind_front(&report::FrontEnd::class_name, source.get())},
+                             work.limits());
   if (const ProofLimit limit =
           work.reached_by({.why_not = proof.why_not, .exhausted = proof.exhausted});
       limit != ProofLimit::none)

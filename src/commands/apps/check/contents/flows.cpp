@@ -44,6 +44,24 @@ syntax::ClassId class_of_static(const syntax::Program& program, const syntax::Fi
              : syntax::ClassId(static_cast<std::size_t>(owner - program.classes.begin()));
 }
 
+/// Containers may share such a static field, since it has no cell.
+bool holds_empty_array(const syntax::Program& program, syntax::FieldSlot of_class) {
+  using namespace syntax;
+  const Type type = field(program, program.statics.value(), of_class).type.resolved;
+  if (type.kind != Type::Kind::object || !is_array(program, type.of)) return false;
+  bool is_written = false;
+  for (const Expr& e : program.exprs) {
+    const auto* write = std::get_if<WriteField>(&e.node);
+    if (write == nullptr || !write->of_class || write->slot != of_class) continue;
+    const auto* made = std::get_if<NewArray>(&program[write->value].node);
+    const auto* length =
+        made != nullptr ? std::get_if<Integer>(&program[made->length].node) : nullptr;
+    if (length == nullptr || length->value != 0) return false;
+    is_written = true;
+  }
+  return is_written;
+}
+
 class SourceTracker {
  public:
   explicit SourceTracker(const programs::Target& target)
@@ -97,7 +115,7 @@ class SourceTracker {
     if (holders != DataSources{{allocation}}) flows_.stored_in_old[f].insert_range(value);
   }
 
-  /// A method of a library passes its operands on, unless it compares two objects. So its callers do not mix their values.
+  /// A method of a library passes its operands on, unless it compares two objects or returns an array. So its callers do not mix their values.
   DataSources of_call(const syntax::Invoke& call, const std::vector<DataSources>& operands) {
     const syntax::Method& declared = program_[call.target];
     DataSources result;
@@ -108,6 +126,10 @@ class SourceTracker {
       result.insert_range(results_[m]);
     }
     if (!declared.is_library && !roles_.passing.contains(call.target)) return result;
+    if (const syntax::Type type = declared.result.resolved;
+        type.kind == syntax::Type::Kind::object && syntax::is_array(program_, type.of) &&
+        !roles_.passing.contains(call.target))
+      return result;
     if (declared.role == syntax::Method::Role::constructor) return operands[0];
     const bool compares = !declared.result.resolved.is_reference() && operands.size() > 1 &&
                           program_[call.arguments.back()].type.is_reference();
@@ -122,6 +144,7 @@ class SourceTracker {
   DataSources sources(syntax::ExprId e, syntax::MethodId in) {
     using namespace syntax;
     const Node& node = program_[e].node;
+    flows_.may_throw |= std::holds_alternative<Throw>(node);
     if (std::holds_alternative<Throw>(node) || roles_.starts.contains(e) || is_kept(program_, e) ||
         std::ranges::contains(program_.assumptions, e))
       return {};
@@ -136,6 +159,7 @@ class SourceTracker {
     if (const auto* assign = std::get_if<Assign>(&node))
       return add(local(in, assign->slot), parts[0]);
     if (const auto* read = std::get_if<ReadField>(&node)) {
+      if (read->of_class && holds_empty_array(program_, read->slot)) return {{constant}};
       // The field of a box is as good as the box.
       if (const auto f = data_field(target_, field_of(program_, *read))) return {{field, 0, *f}};
       parts.push_back({{other}});
@@ -157,6 +181,7 @@ class SourceTracker {
     DataSources all;
     if (is.operator()<Null>()) return {{null}};
     if (is.operator()<Boolean, Integer, Decimal, Text>()) return {{constant}};
+    if (is.operator()<NewArray>()) flows_.lengths.insert_range(parts[0]);
     if (is.operator()<New, NewArray>()) return {{allocation}};
     if (is.operator()<Equal, Compare>()) {
       compare(parts[0], parts[1]);

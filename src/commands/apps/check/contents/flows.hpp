@@ -47,6 +47,8 @@ struct DataFlows {
   std::map<DataField, DataSources> stored_in_old{};  // in objects that the call may not have made
   std::map<DataSource, DataSources> compared{};
   DataSources result{};
+  DataSources lengths{};  // of new arrays
+  bool may_throw = false;
   std::set<DataField> checked{};  // the invariant reads these
 };
 

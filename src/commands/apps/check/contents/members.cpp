@@ -81,7 +81,10 @@ std::vector<ClassMember> members_of_java(const programs::Project& project, const
                      return lowered_member(project, entry, budget);
                    }});
   }
-  for (auto [member, roles] : std::views::zip(all, roles_of(shape))) member.roles = roles;
+  for (auto [member, roles, method] : std::views::zip(all, roles_of(shape), shape.methods)) {
+    member.roles = roles;
+    member.parameters = method.parameters.size();
+  }
   for (ClassMember& member : all)
     member.read_flows = [lower = member.target]() -> std::optional<DataFlows> {
       const SharedTarget target = lower();

@@ -22,6 +22,7 @@ struct ClassMember {
   /// It may lower the method, so its result is kept in the next.
   std::function<std::optional<DataFlows>()> read_flows{};
   std::optional<DataFlows> flows{};  // unset: they are not known
+  std::size_t parameters = 0;
 };
 
 /// A class is no container unless some method takes or gives an element.

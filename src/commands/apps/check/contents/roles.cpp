@@ -64,6 +64,11 @@ constexpr auto kOfInterfaces = std::to_array<InterfaceRow>({
     {"Collection", "isEmpty", "", Operation::is_empty},
 });
 
+bool has_special_value(std::string_view method) {
+  return drivers::any_word("offer poll peek floor ceiling",
+                           [&](std::string_view start) { return method.starts_with(start); });
+}
+
 class RoleMatcher {
  public:
   explicit RoleMatcher(const ClassShape& shape) : shape_(shape) {
@@ -92,7 +97,8 @@ class RoleMatcher {
     for (const InterfaceRow& row : kOfInterfaces)
       if (shape_.interfaces.contains(std::string(row.interface)) && takes(row.parameters, m) &&
           drivers::any_word(row.names, [&](std::string_view name) { return name == m.name; }))
-        return {{row.operation, row.parameters, m.result.has_value(), row.interface, copies()}};
+        return {{row.operation, row.parameters, m.result.has_value(), row.interface, copies(),
+                 has_special_value(m.name)}};
     std::vector<contents::Role> all;
     for (const auto rows :
          {is_map_ ? drivers::meanings_of_map() : drivers::meanings_of_list_or_set(),

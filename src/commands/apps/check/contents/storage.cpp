@@ -111,6 +111,17 @@ class StorageFinder {
           with_null->second.contains({DataSource::Kind::field, 0, *found_.value});
   }
 
+  /// The rule of ownership protects only what the invariant reads, and that need not include the cells.
+  [[nodiscard]] bool may_share_array(const DataFlows& flows) const {
+    DataField array = found_.key;
+    array.of = FieldKind::receiver;
+    const auto stored = flows.stored.find(array);
+    return found_.key.of == FieldKind::cells && stored != flows.stored.end() &&
+           std::ranges::any_of(stored->second, [](const DataSource& s) {
+             return s.kind == DataSource::Kind::parameter || s.kind == DataSource::Kind::field;
+           });
+  }
+
   [[nodiscard]] std::string obstacle() const {
     if (!is_complete_) return "not all methods of the class could be read";
     if (found_.key.is_floating || (found_.value && found_.value->is_floating))
@@ -126,6 +137,8 @@ class StorageFinder {
             (meet(arguments, sources) ||
              std::ranges::any_of(sources, [&](const DataSource& s) { return is_of_entry(s); })))
           return fmt::format("a key or a value is also kept in {}", f.name);
+      if (may_share_array(*flows))
+        return fmt::format("the array in {} may be shared", found_.key.name);
       for (const auto& [f, sources] : flows->stored_in_old)
         if (is_further_field(f) && !checked_.contains(f) &&
             sources.contains({DataSource::Kind::constant}))

@@ -171,7 +171,11 @@ class ContentsProver {
     narrow_keys(subject, dimensions);
     Measures measures = measured(subject, dimensions).measures;
     refuse_further_data(measures);
-    const FollowedEntry entry(measures, entries_, c.values);
+    contents::Entries followed = entries_;
+    // The result of `find` is the stored object, and not just one that equals it.
+    if (role_.operation == contents::Operation::find && !followed.value)
+      followed.value = followed.key;
+    const FollowedEntry entry(measures, followed, c.values);
     const Measures bounded = with_bound(std::move(measures));
     FollowedCall call(bounded, entry, role_);
     const bool may_be_null = call.key && logic.is_reference(call.key->given);

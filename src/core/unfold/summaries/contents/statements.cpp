@@ -122,6 +122,7 @@ class Menu {
     std::string words;
     std::string choice;  // of the result in this case
     bool may_throw;
+    bool may_return = true;
   };
 
   [[nodiscard]] std::string named(std::string_view words) const {
@@ -143,7 +144,13 @@ class Menu {
             role_.interface.empty()};
   }
   [[nodiscard]] Exception none(const Expr& holds) const {
-    return {logic_.yes, holds, "if there is none", "", true};
+    const bool is_free = role_.interface.empty();
+    return {logic_.yes,
+            holds,
+            "if there is none",
+            "a missing key gives",
+            is_free || !role_.has_special_value,
+            is_free || role_.has_special_value};
   }
 
   // Parts of statements.
@@ -187,9 +194,13 @@ class Menu {
                                   const Exception& e) const {
     Statements all;
     for (const auto& [nothing, is_nothing] : results_for_nothing(call_)) {
+      if (!e.may_return) break;
       all.push_back(plain(fmt::format("returns {}, or {} {}", words, nothing, e.words),
                           logic_.implies(e.scope, logic_.choose(e.holds, is_nothing, is_found))));
-      if (!e.choice.empty() && !result_->is_bool())
+      // The least key of nothing may be the greatest int, and the reverse.
+      const bool is_extreme =
+          is(e.scope, logic_.yes) && nothing != "null" && nothing != "-1" && nothing != "0";
+      if (!e.choice.empty() && !result_->is_bool() && !is_extreme)
         all.back().conventions.emplace(
             fmt::format("{}, as {}", e.choice, result_->is_int() ? "a number" : "an object"),
             nothing);
@@ -218,8 +229,9 @@ class Menu {
     const auto held = result_ ? entry_.as_value(*result_, call_.result_type) : std::nullopt;
     if (!held) return {};
     const Expr is_value = entry_.maps_to(before_, *held);
-    return valued(article + " value of {}",
-                  is(*held, *result_) ? is_value : logic_.both(is_object(), is_value), e);
+    return valued(
+        entry_.value == entry_.key ? "the stored key that equals {}" : article + " value of {}",
+        is(*held, *result_) ? is_value : logic_.both(is_object(), is_value), e);
   }
 
   // Operations.
