@@ -2,8 +2,10 @@
 #include "answers.hpp"
 
 #include <algorithm>
+#include <map>
 #include <ranges>
 
+#include <heapsum/syntax/implied.hpp>
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/task/folding.hpp>
 #include <heapsum/unfold/contents.hpp>
@@ -72,7 +74,10 @@ contents::Answer contents_on_trees(const task::Task& task, const unfold::Plan& p
 /// A statement is about all inputs that the invariant admits.
 bool excludes_inputs(const task::Task& task) {
   const syntax::Program& program = task.program();
-  return task.input || !task.target.clauses.empty() || !program.written.empty() ||
+  std::map<syntax::ExprId, std::string> clauses = program.written;
+  for (const syntax::MethodId implied : syntax::implied_invariants(program))
+    clauses.erase(program[implied].body);
+  return task.input || !task.target.clauses.empty() || !clauses.empty() ||
          !program.allowed.empty() || !program.by_contract.empty() ||
          !program.keeping.own_assumptions.empty();
 }

@@ -156,8 +156,11 @@ CheckedMethod Analyses::first_attempt(std::size_t at, const task::Rung& rung, Be
   // Once every property fails, a proof can change only the exit code beside excused defects.
   const bool is_lost =
       m.has_defect() && m.table.search().value().properties.empty() && !settings_.failing;
+  // The abstract models would spend seconds on a recursive invariant that is already proved.
+  const bool is_won = m.shown && m.shown->is_of_any_size() && is_done(m) &&
+                      m.table.search().value().row.options.keeps_invariants;
   const Proofs::Found& proof = proofs_.of(at, is_whole ? rung : with_half_the_time(rung),
-                                          is_lost ? Effort::brief : Effort::full);
+                                          is_lost || is_won ? Effort::brief : Effort::full);
   add_proof(at, proof, m);
   if (is_whole || is_done(m) || (rung.is_over() && !m.is_out_of_work)) return m;
   // A longer search would not begin, and would hide what this one has seen.
