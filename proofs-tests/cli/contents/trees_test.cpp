@@ -124,6 +124,13 @@ TEST(ContentsVerdict, NeedsAnEmptyNewObjectAlsoForOneMethod) {
             5, "it is not proved that a new object is empty"));
 }
 
+TEST(ContentsVerdict, OneMethodPassesBesideAStaticOne) {
+  HS_NEEDS_JDK();
+  const Edit demo{"public void clear(",
+                  "public static int version() { return 2; } public void clear("};
+  EXPECT_TRUE(gives(checked("Prices", "--contents --entry clear", demo), 0, "1 proved"));
+}
+
 TEST(ContentsVerdict, NeedsAProvedLookup) {
   HS_NEEDS_JDK();
   EXPECT_TRUE(gives(checked("Peaks", "--contents", {"Integer poll()", "private Integer poll()"}), 5,

@@ -40,9 +40,13 @@ SharedTarget lowered_member(const programs::Project& project, const programs::En
   const auto is_users = [&](const std::string& method) {
     return project.has(method.substr(0, method.find('.')));
   };
-  auto made = project.target(entry, {budget, lower::Extent{}});
+  // Unlike the method that --entry names, a member need not have an object with an invariant.
+  const auto lowered = [&](const lower::Demand& demand) {
+    return project.subject(entry.owner)->target(entry.method, syntax::Unfit::nothing, demand);
+  };
+  auto made = lowered({budget, lower::Extent{}});
   if (made && std::ranges::any_of(deferred_in(made.value()) | std::views::values, is_users))
-    made = project.target(entry, {budget});
+    made = lowered({budget});
   if (!made || budget.is_expired()) return nullptr;
   return std::make_shared<const programs::Target>(std::move(made).value());
 }
