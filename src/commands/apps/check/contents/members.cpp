@@ -9,6 +9,7 @@
 #include <heapsum/callers/api.hpp>
 #include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/syntax/keeping.hpp>
+#include <heapsum/syntax/reach.hpp>
 
 namespace heapsum::check {
 
