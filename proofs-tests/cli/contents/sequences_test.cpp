@@ -81,6 +81,18 @@ TEST_P(Sequences, NoFaultPasses) {
   }
 }
 
+TEST(SequenceNodes, AMethodThatChangesNodesWithFurtherDataIsNotCovered) {
+  HS_NEEDS_JDK();
+  std::string source =
+      std::regex_replace(source_of("Tower"), std::regex("final Node below;"), "$& int note;");
+  source.insert(source.rfind('}'),
+                "public void annotate(int note) { if (top != null) top.note = note; }");
+  const InputFolder folder;
+  folder.write("Tower.java", source);
+  EXPECT_TRUE(gives(folder.run("heapsum check Tower.java --keeps --entry pop --replay off"), 0,
+                    "a node has further data in note"));
+}
+
 auto all_classes() {
   std::set<std::string> all;
   for (const auto& file : std::filesystem::directory_iterator(folder()))

@@ -131,6 +131,17 @@ TEST(ContentsVerdict, OneMethodPassesBesideAStaticOne) {
   EXPECT_TRUE(gives(checked("Prices", "--contents --entry clear", demo), 0, "1 proved"));
 }
 
+TEST(ContentsVerdict, AConstructorThatTakesAnElementMayBeExcludedBesideAnother) {
+  HS_NEEDS_JDK();
+  const Edit two{"boolean repOK()",
+                 "public Peaks() {} public Peaks(int first) { offer(first); } boolean repOK()"};
+  EXPECT_TRUE(gives(checked("Peaks", "--contents", two), 5, "an argument may be an element"));
+  EXPECT_TRUE(
+      gives(checked("Peaks", "--contents --exclude 'Peaks.Peaks(int)'", two), 0, "4 proved"));
+  EXPECT_TRUE(gives(checked("Peaks", "--contents --exclude Peaks.Peaks", two), 5,
+                    "it is not proved that a new object is empty"));
+}
+
 TEST(ContentsVerdict, NeedsAProvedLookup) {
   HS_NEEDS_JDK();
   EXPECT_TRUE(gives(checked("Peaks", "--contents", {"Integer poll()", "private Integer poll()"}), 5,

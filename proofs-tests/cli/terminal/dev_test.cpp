@@ -128,18 +128,30 @@ TEST(Dev, InstallsTheFirstAlternativeThatTheSystemOffers) {
 }
 
 TEST(Dev, RefusesAnOldCompilerOrCMakeWithoutMicromamba) {
-  for (const auto& [gcc, cmake, exit_code] :
-       {std::tuple{"12", "4.4.4", 1}, std::tuple{"16.2.0", "3.25.1", 1},
-        std::tuple{"16.2.0", "4.3.9", 1}, std::tuple{"17", "5.0.0", 0}}) {
+  for (const auto& [gcc, cmake, missing] :
+       {std::tuple{"12", "4.4.4", "GCC 16"}, std::tuple{"16.2.0", "3.25.1", "CMake 4.4"},
+        std::tuple{"12", "4.3.9", "GCC 16 and CMake 4.4"}, std::tuple{"17", "5.0.0", ""}}) {
     Dev dev;
     dev.put("dpkg", kInstalled);
     dev.put_toolchain(gcc, cmake);
     dev.put("cmake", kConfigures);
     dev.put("ninja", kHasBuilt);
     const ToolRun run = dev.run("build");
-    EXPECT_EQ(run.exit_code, exit_code) << gcc << " " << cmake;
-    EXPECT_EQ(says(run.err, "needs GCC 16 as c++, and CMake 4.4"), exit_code == 1) << run.err;
+    const bool is_refused = !std::string_view(missing).empty();
+    EXPECT_EQ(run.exit_code, is_refused ? 1 : 0) << gcc << " " << cmake;
+    EXPECT_EQ(says(run.err, fmt::format("needs {}, or later", missing)), is_refused) << run.err;
   }
+}
+
+TEST(Dev, UsesTheNewCompilerOfADistribution) {
+  Dev dev;
+  dev.put("dpkg", kInstalled);
+  dev.put_toolchain("12", "4.4.4");
+  dev.put("g++-16", "#!/bin/sh\necho 16.1.0 \"$@\"\n");
+  dev.put("cmake", "#!/bin/sh\nc++ \"$@\"; exit 3\n");
+  const ToolRun run = dev.run("build");
+  EXPECT_EQ(run.exit_code, 3);
+  EXPECT_TRUE(says(run.err, "16.1.0 --preset release\n")) << run.err;
 }
 
 TEST(Dev, ConfiguresWithTheToolchainThatMicromambaInstalls) {

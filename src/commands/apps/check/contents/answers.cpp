@@ -87,6 +87,11 @@ contents::Answer of_provers(const task::Task& task, const contents::Question& qu
   if (excludes_inputs(task))
     return {AnswerKind::not_covered, {}, "it has a contract or an assumption"};
   contents::Answer answer = contents_by_positions(task, question);
+  if (const auto& more = question.entries.derived; answer.kind == AnswerKind::proved &&
+                                                   !more.empty() &&
+                                                   contents::changes_entries(answer.operation))
+    return {AnswerKind::not_covered, answer.operation,
+            "a node has further data in " + syntax::field(task.program(), *more.begin()).name};
   if (answer.kind != AnswerKind::not_covered || task.program().assumptions.empty() ||
       !question.entries.key)
     return answer;

@@ -95,8 +95,7 @@ class ClassClaims {
   }
 
   /// Returns the gaps of the class.
-  std::vector<std::string> add(const programs::TargetList& list) {
-    is_single_entry_ = list.project && !list.project->wanted().entry.empty();
+  std::vector<std::string> add() {
     const std::string& why_not_plain = class_.storage.value().why_not_plain;
     if (why_not_plain.empty()) prove_all();
     for (Method& m : methods_) {
@@ -161,7 +160,7 @@ class ClassClaims {
   [[nodiscard]] std::vector<Method> unselected(const auto& is_wanted, bool needs_all) const {
     std::vector<Method> all;
     for (const ClassMember& member : class_.members) {
-      if (std::ranges::contains(methods_, &member, &Method::member) ||
+      if (member.is_excluded || std::ranges::contains(methods_, &member, &Method::member) ||
           std::ranges::none_of(member.roles, is_wanted, &contents::Role::operation))
         continue;
       all.push_back({methods_[0].table, member.method, &member,
@@ -179,9 +178,8 @@ class ClassClaims {
     std::vector<Method> all = methods_;
     if (settings_.requires_contents) {
       // A proof for a sequence is cheap, and says little until the other methods agree on its ends and indices.
-      const bool needs_all = is_single_entry_ && std::ranges::any_of(all, [](const Method& m) {
-                               return is_proved(m.answer) && !m.answer->is_of_tree;
-                             });
+      const bool needs_all = std::ranges::any_of(
+          all, [](const Method& m) { return is_proved(m.answer) && !m.answer->is_of_tree; });
       if (needs_all || std::ranges::none_of(all, shows))
         for (const Method& m :
              unselected(needs_all ? is_no_constructor : contents::shows_entries, needs_all))
@@ -189,7 +187,12 @@ class ClassClaims {
       if (std::ranges::none_of(all, shows))
         gaps.emplace_back("no method is proved to look an entry up or to take one");
       const auto made = unselected(std::not_fn(is_no_constructor), true);
-      if (!std::ranges::all_of(made, is_proved, &Method::answer))
+      const auto is_chosen_constructor = [](const ClassMember& m) {
+        return !m.is_excluded && !m.roles.empty() && !is_no_constructor(m.roles[0].operation);
+      };
+      const bool excludes_all = std::ranges::any_of(class_.members, &ClassMember::is_excluded) &&
+                                std::ranges::none_of(class_.members, is_chosen_constructor);
+      if (excludes_all || !std::ranges::all_of(made, is_proved, &Method::answer))
         gaps.emplace_back("it is not proved that a new object is empty");
     }
     std::vector<std::pair<std::string, std::vector<contents::Conventions>>> choices;
@@ -205,7 +208,6 @@ class ClassClaims {
   std::vector<Method> methods_;
   const Settings& settings_;
   const task::Deadline end_;
-  bool is_single_entry_ = false;
 };
 
 }  // namespace
@@ -232,7 +234,7 @@ ContentsFindings add_contents(const Supply& supply, const Settings& settings, ta
     }
     containers.push_back(*claims.storage());
     const std::string& entry = methods[0].table.search().value().row.entry;
-    for (const std::string& gap : claims.add(supply.list()))
+    for (const std::string& gap : claims.add())
       found.gaps.push_back(
           fmt::format("{}: {}", entry.substr(0, entry.rfind('.', entry.find('('))), gap));
     found.trusted.merge(claims.trusted());

@@ -8,6 +8,7 @@
 #include <heapsum/analysis/code.hpp>
 #include <heapsum/callers/api.hpp>
 #include <heapsum/classfile/hierarchy.hpp>
+#include <heapsum/projects/selection.hpp>
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/syntax/reach.hpp>
 
@@ -86,9 +87,11 @@ std::vector<ClassMember> members_of_java(const programs::Project& project, const
                      return lowered_member(project, entry, budget);
                    }});
   }
+  const programs::Selection selection(project.wanted());
   for (auto [member, roles, method] : std::views::zip(all, roles_of(shape), shape.methods)) {
     member.roles = roles;
     member.parameters = method.parameters.size();
+    member.is_excluded = selection.excludes(owner, member.method);
   }
   for (ClassMember& member : all)
     member.read_flows = [lower = member.target]() -> std::optional<DataFlows> {

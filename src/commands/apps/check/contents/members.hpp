@@ -23,6 +23,7 @@ struct ClassMember {
   std::function<std::optional<DataFlows>()> read_flows{};
   std::optional<DataFlows> flows{};  // unset: they are not known
   std::size_t parameters = 0;
+  bool is_excluded = false;  // by --exclude
 };
 
 /// A class is no container unless some method takes or gives an element.
