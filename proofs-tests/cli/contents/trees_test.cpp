@@ -137,8 +137,8 @@ TEST(ContentsVerdict, AConstructorThatTakesAnElementMayBeExcludedBesideAnother) 
                  "public Peaks() {} public Peaks(int first) { offer(first); } boolean repOK()"};
   EXPECT_TRUE(gives(checked("Peaks", "--contents", two), 5, "an argument may be an element"));
   EXPECT_TRUE(
-      gives(checked("Peaks", "--contents --exclude 'Peaks.Peaks(int)'", two), 0, "4 proved"));
-  EXPECT_TRUE(gives(checked("Peaks", "--contents --exclude Peaks.Peaks", two), 5,
+      gives(checked("Peaks", "--contents --exclude 'Peaks.<init>(int)'", two), 0, "4 proved"));
+  EXPECT_TRUE(gives(checked("Peaks", "--contents --exclude 'Peaks.<init>'", two), 5,
                     "it is not proved that a new object is empty"));
 }
 
