@@ -144,8 +144,9 @@ TEST(ContentsVerdict, AConstructorThatTakesAnElementMayBeExcludedBesideAnother) 
 
 TEST(ContentsVerdict, NeedsAProvedLookup) {
   HS_NEEDS_JDK();
-  EXPECT_TRUE(gives(checked("Peaks", "--contents", {"Integer poll()", "private Integer poll()"}), 5,
-                    "no method is proved to look an entry up"));
+  EXPECT_TRUE(
+      gives(checked("Peaks", "--contents", {"public Integer poll()", "private Integer poll()"}), 5,
+            "no method is proved to look an entry up"));
 }
 
 TEST(ContentsVerdict, NullCannotBeBothStoredAndTakenForAbsent) {
