@@ -48,7 +48,7 @@ struct LinkedNodes {
         const Term is_element = t.both(t.at_most(kZero, index), t.less(index, length));
         return at(t.choice(is_element, t.sum(edit.source_of(t, index, length), skipped), i));
       };
-    const Nodes old = [=, this](Term i) { return at(edit.source_of(t, i, length)); };
+    Nodes old = [=, this](Term i) { return at(edit.source_of(t, i, length)); };
     if (edit.kind != Edit::Kind::insert) return old;
     const Term added = c.p.named(
         t.choice(t.equal(edit.at, kZero), head, next(heap, at(t.sum(edit.at, t.number(-1))))));

@@ -8,19 +8,25 @@ namespace heapsum::unfold {
 
 namespace {
 
+Logic::Parameters parameters_like_roots(const std::vector<Recursion>& all) {
+  Logic::Parameters nodes;
+  for (RecursionId id = 0; id < all.size(); ++id)
+    for (std::size_t i = 0; i < all[id].parameters.size(); ++i)
+      if (i != all[id].root && all[id].parameters[i].type == all[id].parameters[all[id].root].type)
+        nodes.emplace(id, i);
+  return nodes;
+}
+
 // UNFOLD unfold/bound                                        ours
 //   from   a parameter x of a recursion, beside its root
 //   to     on the input, x is null or a node of the structure, and so has the keys of the implied invariant
 //   also   each call passes null for x, or the root of its caller, or another such parameter
 Logic::Parameters find_node_parameters(Logic& logic) {
   const std::vector<Recursion>& all = logic.plan.recursions;
-  Logic::Parameters nodes;
-  for (RecursionId id = 0; logic.plan.keys && id < all.size(); ++id)
-    for (std::size_t i = 0; i < all[id].parameters.size(); ++i)
-      if (i != all[id].root && all[id].parameters[i].type == all[id].parameters[all[id].root].type)
-        nodes.emplace(id, i);
+  Logic::Parameters nodes = logic.plan.keys ? parameters_like_roots(all) : Logic::Parameters{};
   if (nodes.empty()) return nodes;
   std::vector<Level> callers;
+  callers.reserve(all.size() + 1);
   for (RecursionId id = 0; id < all.size(); ++id)
     callers.push_back(level_of(logic, id, arbitrary_arguments(logic, id)));
   Level& top = callers.emplace_back(Exprs{logic.self});

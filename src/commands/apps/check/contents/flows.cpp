@@ -73,8 +73,9 @@ class SourceTracker {
     local(start, syntax::LocalSlot(0U)).insert({other});
     methods_ = {start};
     do {
-      for (std::size_t i = 0; i < methods_.size(); ++i) {
-        const syntax::MethodId m = methods_[i];
+      // A call adds its targets to the list.
+      for (std::size_t next = 0; next < methods_.size();) {
+        const syntax::MethodId m = methods_[next++];
         add(results_[m], sources(program_[m].body, m));
       }
     } while (std::exchange(has_grown_, false));

@@ -3,6 +3,7 @@
 // object holds a field. Fields have their names in the source, so that the flows of different programs can be compared.
 #pragma once
 
+#include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -25,7 +26,7 @@ struct DataField {
   bool is_floating = false;
 
   [[nodiscard]] bool is_link() const { return family == family_of_type; }
-  bool operator==(const DataField& other) const { return (*this <=> other) == 0; }
+  bool operator==(const DataField& other) const { return std::is_eq(*this <=> other); }
   std::strong_ordering operator<=>(const DataField& other) const {
     return std::forward_as_tuple(of == Of::cells, owner, name) <=>
            std::forward_as_tuple(other.of == Of::cells, other.owner, other.name);

@@ -21,7 +21,7 @@ class FollowedEntry {
   enum class Values : std::uint8_t { any, never_null };
 
   /// Adds the sums to the measures, and guesses of their lemmas. `never_null` also adds a test to the invariant.
-  FollowedEntry(Measures& m, const contents::Entries& entries, Values values);
+  FollowedEntry(Measures& m, const contents::Entries& entries, Values of_nodes);
 
   /// These take the sums of a tree, or of any other set of nodes.
   [[nodiscard]] static Expr has_key(const Exprs& sums) { return Measures::is_positive(sums[0]); }

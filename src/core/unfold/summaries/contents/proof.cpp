@@ -35,29 +35,33 @@ struct Met {
   bool has_object_as_key, is_key_argument_object;
 };
 
+/// Drops the claims that the clause may break, and all of them if the solver does not decide. It has the clause's premises.
+void drop_broken(Subject& subject, const Clause& clause, std::set<std::size_t>& alive) {
+  for (;;) {
+    Exprs ways;
+    for (const auto& [claim, fails] : clause.breaches)
+      if (alive.contains(claim)) ways.push_back(fails);
+    const Answer answer = ways.empty() ? Answer::unsat : subject.check({subject.logic.any(ways)});
+    if (answer == Answer::unsat) return;
+    const std::size_t before = alive.size();
+    if (answer == Answer::sat) {
+      const z3::model model = subject.facts.model();
+      for (const auto& [claim, fails] : clause.breaches)
+        if (alive.contains(claim) && is_true_in(model, fails)) alive.erase(claim);
+    }
+    if (alive.size() == before) alive.clear();
+  }
+}
+
 /// Returns the first claim that no clause can break. The answer of the proof rests on this and on `is_solved`.
 std::optional<std::size_t> first_unbroken(Subject& subject, const Attempt& attempt,
                                           const Solution& solution, std::size_t claims) {
-  const Logic& logic = subject.logic;
   std::set<std::size_t> alive(std::from_range, std::views::iota(0UZ, claims));
   Prefix told(subject.facts);
   for (const Clause& clause : attempt.system.clauses) {
-    if (clause.breaches.empty()) continue;
-    told.become(premises_of(logic, clause, attempt.outline.predicates, solution));
-    while (!alive.empty()) {
-      Exprs ways;
-      for (const auto& [claim, fails] : clause.breaches)
-        if (alive.contains(claim)) ways.push_back(fails);
-      const Answer answer = ways.empty() ? Answer::unsat : subject.check({logic.any(ways)});
-      if (answer == Answer::unsat) break;
-      if (answer == Answer::unknown) return std::nullopt;
-      const z3::model model = subject.facts.model();
-      const std::size_t before = alive.size();
-      for (const auto& [claim, fails] : clause.breaches)
-        if (alive.contains(claim) && is_true_in(model, fails)) alive.erase(claim);
-      if (alive.size() == before) return std::nullopt;
-    }
-    if (alive.empty()) return std::nullopt;
+    if (clause.breaches.empty() || alive.empty()) continue;
+    told.become(premises_of(subject.logic, clause, attempt.outline.predicates, solution));
+    drop_broken(subject, clause, alive);
   }
   return alive.empty() ? std::nullopt : std::optional(*alive.begin());
 }

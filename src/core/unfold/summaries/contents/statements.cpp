@@ -190,7 +190,7 @@ class Menu {
     return {plain(fmt::format("returns {}", words), logic_.implies(scope, *result_ == truth))};
   }
   /// `is_found` describes the usual result.
-  [[nodiscard]] Statements valued(const std::string& words, Expr is_found,
+  [[nodiscard]] Statements valued(const std::string& words, const Expr& is_found,
                                   const Exception& e) const {
     Statements all;
     for (const auto& [nothing, is_nothing] : results_for_nothing(call_)) {
