@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Lowers the optimization of the build with the mutants' switches, which takes longer to compile than to run.
-# mutant_build.py passes this file as CMAKE_PROJECT_INCLUDE. The two lists of modules are those of cmake/precompiled.cmake.
+# mutant_build.py passes this file as CMAKE_PROJECT_INCLUDE. The lists of modules are those of cmake/precompiled.cmake.
 add_compile_options(-w)
 
 function(set_level target level)
@@ -12,10 +12,8 @@ endfunction()
 function(lower_levels)
   foreach(module IN LISTS each_step)
     set_level(heapsum_${module} -O1)
-    # The linker keeps the first copy of an inline function, which must be an optimized one.
-    target_sources(heapsum PRIVATE $<TARGET_OBJECTS:heapsum_${module}>)
   endforeach()
-  foreach(module IN LISTS on_machine)
+  foreach(module IN LISTS on_machine cold)
     set_level(heapsum_${module} -O0)
     set_level(heapsum -O0)
   endforeach()

@@ -1,33 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Faults that are aimed at the rules of --contents, each with a correct twin. Without a replay, the proof alone must refuse them.
-#include <fstream>
 #include <set>
-#include <sstream>
 #include <tuple>
 
-#include <boost/algorithm/string/replace.hpp>
-
-#include <heapsum/base/split.hpp>
-
-#include "../ownership/outputs.hpp"
 #include "java/java_tests.hpp"
+#include "tables.hpp"
 
 namespace heapsum::testing::review_test {
 namespace {
 
-std::string text_of(const std::string& file) {
-  std::ostringstream all;
-  all << std::ifstream(root() / "proofs-tests/cli/contents/review" / file).rdbuf();
-  return all.str();
-}
-
 /// The replacement `=` leaves the class as it is.
-std::string edited(const std::string& name, std::string from, std::string to) {
-  std::string text = text_of(name + ".java");
-  for (std::string* part : {&from, &to}) boost::replace_all(*part, "\\n", "\n");
-  EXPECT_TRUE(text.contains(from)) << from;
-  if (to != "=") boost::replace_first(text, from, to);
-  return text;
+std::string edited(const std::string& name, const std::string& from, const std::string& to) {
+  return contents_tables::edited("review/" + name + ".java", {from, to == "=" ? from : to});
 }
 
 /// The bounds only keep the search short.
@@ -45,12 +29,10 @@ class AimedFaults : public ::testing::TestWithParam<std::string> {};
 TEST_P(AimedFaults, AFaultyClassDoesNotPassAndItsTwinKeepsItsExitCode) {
   HS_NEEDS_JDK();
   std::set<std::tuple<std::string, std::string, std::string>> twins;
-  for (const std::string& line : ended_by(text_of("cases.tsv"), "\n")) {
-    if (line.starts_with('#')) continue;
-    const std::vector<std::string> row = split_at(line, "\t");
-    ASSERT_EQ(row.size(), 7U) << line;
+  for (const contents_tables::Row& row :
+       contents_tables::rows_of("review/cases.tsv", GetParam(), 1)) {
+    ASSERT_EQ(row.size(), 7U) << row[0];
     const std::string &name = row[1], &options = row[2];
-    if (name != GetParam()) continue;
     SCOPED_TRACE(row[0]);
     const ToolRun faulty = checked(name, edited(name, row[3], row[4]), options);
     EXPECT_TRUE(gives(faulty, 5, "contents") || gives(faulty, 10, "contents")) << faulty.out;
@@ -62,9 +44,21 @@ TEST_P(AimedFaults, AFaultyClassDoesNotPassAndItsTwinKeepsItsExitCode) {
   EXPECT_FALSE(twins.empty());
 }
 
+TEST(AimedFault, AConstructorThatAddsBehindAnotherObjectGetsNoStatement) {
+  HS_NEEDS_JDK();
+  const std::string text =
+      edited("Anchored", "boolean repOK", "public Anchored() { push(0); } boolean repOK");
+  const ToolRun run = checked("Anchored", text, "-");
+  EXPECT_TRUE(gives(run, 5, "not proved that it makes an empty object"));
+  EXPECT_FALSE(says(run, "for every size: it makes")) << run.out;
+}
+
 INSTANTIATE_TEST_SUITE_P(Classes, AimedFaults,
                          ::testing::Values("Keys", "Costs", "Jobs", "Urgent", "Pile", "Links",
-                                           "Hoop", "Turns", "Items"),
+                                           "Hoop", "Turns", "Items", "Agenda", "Anchored", "Beads",
+                                           "Chores", "Crates", "Deadlines", "Lobby", "Marks",
+                                           "Notes", "Samples", "Scores", "Series", "Settlements",
+                                           "Slots", "Tags", "Trail"),
                          [](const auto& of) { return of.param; });
 
 }  // namespace

@@ -4,40 +4,24 @@
 // A row of `statements.tsv` has a correct class and words of one of its statements. A row of `faults.tsv` has a class, a method, an
 // outcome, a piece of the source and its faulty replacement. No fault breaks the invariant. The outcome is `unproved`, or `disagrees`
 // if the method alone is a correct operation under another convention than the rest of its class.
-#include <fstream>
 #include <regex>
 
 #include <fmt/format.h>
 
-#include <heapsum/base/split.hpp>
-
-#include "../ownership/outputs.hpp"
 #include "java/java_tests.hpp"
+#include "tables.hpp"
 
 namespace heapsum::testing::sequences_test {
 namespace {
 
-using Row = std::vector<std::string>;
+using contents_tables::Row, contents_tables::rows_of;
 
 constexpr const char* kOptions =
     "--class-path . --contents --k 2 --unwind 3 --max-array-length 2 --replay off --calls 0 -j 1 "
     "--timeout 0";
 
-std::filesystem::path folder() { return root() / "proofs-tests/cli/contents/sequences"; }
-
-std::vector<Row> rows_of(const std::string& table, const std::string& name) {
-  std::vector<Row> all;
-  std::ifstream lines(folder() / table);
-  for (std::string line; std::getline(lines, line);)
-    if (Row row = split_at(std::regex_replace(line, std::regex(R"(\\n)"), "\n"), "\t");
-        row.at(0) == name)
-      all.push_back(std::move(row));
-  return all;
-}
-
-std::string source_of(const std::string& name) {
-  std::ifstream file(folder() / (name + ".java"));
-  return {std::istreambuf_iterator<char>(file), {}};
+std::string source_of(const std::string& name, const contents_tables::Edit& edit = {}) {
+  return contents_tables::edited("sequences/" + name + ".java", edit);
 }
 
 class Sequences : public ::testing::TestWithParam<std::string> {};
@@ -49,7 +33,7 @@ TEST_P(Sequences, ACorrectClassGetsItsStatements) {
   classes.write(name + ".java", source_of(name));
   ASSERT_EQ(classes.run("javac -g *.java").exit_code, 0);
   const ToolRun run = classes.run(fmt::format("heapsum check {} {}", name, kOptions));
-  const std::vector<Row> rows = rows_of("statements.tsv", name);
+  const std::vector<Row> rows = rows_of("sequences/statements.tsv", name);
   ASSERT_FALSE(rows.empty());
   for (const Row& row : rows) EXPECT_TRUE(gives(run, 0, row.at(1)));
 }
@@ -57,14 +41,11 @@ TEST_P(Sequences, ACorrectClassGetsItsStatements) {
 TEST_P(Sequences, NoFaultPasses) {
   HS_NEEDS_JDK();
   const std::string& name = GetParam();
-  const std::vector<Row> rows = rows_of("faults.tsv", name);
+  const std::vector<Row> rows = rows_of("sequences/faults.tsv", name);
   ASSERT_FALSE(rows.empty());
   const InputFolder classes;
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    std::string source = source_of(name);
-    const std::size_t at = source.find(rows[i].at(3));
-    ASSERT_NE(at, std::string::npos) << rows[i][3];
-    source.replace(at, rows[i][3].size(), rows[i].at(4));
+    const std::string source = source_of(name, {rows[i].at(3), rows[i].at(4)});
     const std::string twin = fmt::format("{}{}", name, i);
     classes.write(twin + ".java",
                   std::regex_replace(source, std::regex("\\b" + name + "\\b"), twin));
@@ -95,7 +76,8 @@ TEST(SequenceNodes, AMethodThatChangesNodesWithFurtherDataIsNotCovered) {
 
 auto all_classes() {
   std::set<std::string> all;
-  for (const auto& file : std::filesystem::directory_iterator(folder()))
+  for (const auto& file :
+       std::filesystem::directory_iterator(contents_tables::path_of("sequences")))
     if (file.path().extension() == ".java") all.insert(file.path().stem());
   return ::testing::ValuesIn(all);
 }

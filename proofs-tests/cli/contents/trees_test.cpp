@@ -1,36 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // The proof of contents for trees: the statement of each operation, faulty twins, and the verdict of --contents.
-#include <fstream>
-#include <sstream>
-
-#include <boost/algorithm/string/replace.hpp>
-
-#include <heapsum/base/split.hpp>
-
-#include "../ownership/outputs.hpp"
 #include "java/java_tests.hpp"
+#include "tables.hpp"
 
 namespace heapsum::testing::trees_test {
 namespace {
 
-std::string text_of(const std::string& file) {
-  std::ostringstream all;
-  all << std::ifstream(root() / "proofs-tests/cli/contents/trees" / file).rdbuf();
-  return all.str();
-}
-
-struct Edit {
-  std::string from{}, to{};
-};
+using contents_tables::Edit, contents_tables::Row, contents_tables::edited,
+    contents_tables::rows_of;
 
 /// The bounds only keep the search short.
-ToolRun checked(const std::string& name, const std::string& options, Edit edit = {}) {
-  std::string text = text_of(name + ".java");
-  for (std::string* part : {&edit.from, &edit.to}) boost::replace_all(*part, "\\n", "\n");
-  EXPECT_TRUE(text.contains(edit.from)) << edit.from;
-  if (!edit.from.empty()) boost::replace_first(text, edit.from, edit.to);
+ToolRun checked(const std::string& name, const std::string& options, const Edit& edit = {}) {
   const InputFolder folder;
-  folder.write(name + ".java", text);
+  folder.write(name + ".java", edited("trees/" + name + ".java", edit));
   return folder.run("heapsum check " + name +
                     ".java --k 2 --unwind 2 --accept unwind --replay off -j 1 --timeout 0 " +
                     (name == "Peaks" ? "--assume-tree " : "") + options);
@@ -40,22 +22,21 @@ class ContentsOfTree : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(ContentsOfTree, ACorrectMethodGetsItsStatementAndAFaultyOneDoesNot) {
   HS_NEEDS_JDK();
-  std::size_t rows = 0;
-  for (const std::string& line : ended_by(text_of("cases.tsv"), "\n")) {
-    const std::vector<std::string> row = split_at(line, "\t");
-    if (row[0] != GetParam()) continue;
-    ++rows;
+  const std::vector<Row> rows = rows_of("trees/cases.tsv", GetParam());
+  for (const Row& row : rows) {
+    SCOPED_TRACE(::testing::PrintToString(row));
     const ToolRun run = checked(row[0], "--keeps --entry " + row[1],
                                 row.size() > 4 ? Edit{row[4], row.at(5)} : Edit{});
-    EXPECT_TRUE(gives(run, 0, row[3])) << line;
-    EXPECT_TRUE(says(run, "  " + row[2] + "\n")) << line << "\n" << run.out;
-    EXPECT_EQ(says(run, "+ contents"), row[2] == "every size") << line << "\n" << run.out;
+    EXPECT_TRUE(gives(run, 0, row[3]));
+    EXPECT_TRUE(says(run, "  " + row[2] + "\n")) << run.out;
+    EXPECT_EQ(says(run, "+ contents"), row[2] == "every size") << run.out;
   }
-  EXPECT_GE(rows, 3U);
+  EXPECT_GE(rows.size(), 3U);
 }
 
 INSTANTIATE_TEST_SUITE_P(Classes, ContentsOfTree,
-                         ::testing::Values("Prices", "WordSet", "Peaks", "Table"),
+                         ::testing::Values("Prices", "WordSet", "Peaks", "Table", "Levels",
+                                           "Colours", "Fenced"),
                          [](const auto& of) { return of.param; });
 
 TEST(ContentsSum, AContextKeepsItsShareWhileALoopDescends) {
@@ -170,11 +151,18 @@ TEST(ContentsVerdict, AClassThatIsNoContainerDoesNotPass) {
                     "no class was found to store its elements"));
 }
 
+TEST(ContentsVerdict, JsonSaysThatContentsArePartOfTheVerdict) {
+  HS_NEEDS_JDK();
+  EXPECT_TRUE(gives(checked("Prices", "--contents --entry clear --format json"), 0,
+                    R"("requires_contents": true)"));
+}
+
 TEST(ContentsVerdict, JsonHasTheStatementAndWhereItsMeaningCameFrom) {
   HS_NEEDS_JDK();
   const ToolRun run = checked("Prices", "--keeps --entry clear --format json");
   EXPECT_TRUE(gives(run, 0, R"("statement": "it removes all entries")"));
   EXPECT_TRUE(gives(run, 0, R"("meaning_from": "name")"));
+  EXPECT_FALSE(says(run, "requires_contents"));
 }
 
 }  // namespace

@@ -288,7 +288,8 @@ void add_checking(CLI::App& check, Check& into, CheckFlags& flags) {
     into.how.is_raising_brief = says_nothing_of_bounds(check);
     if (flags.are_raised || into.how.is_raising_brief) raise_others(check, into.how);
     into.how.may_merge = leaves_merging_open(check, into.how.how);
-    into.how.admits_all_calls = admits_all_calls(check);
+    // --keeps assumes a checker even if none is named, and seeded calls do not test it.
+    into.how.admits_all_calls = admits_all_calls(check) && !into.what.keeps;
     if (check.get_option_no_throw("--fail-on") != nullptr) settle_labels(check, into);
     if (into.what.keeps) settle_keeping(check, into);
     if (into.how.has_built_inputs) settle_built_inputs(check, into);

@@ -165,6 +165,7 @@ void write_json(const CheckFindings& f, std::ostream& out) {
   for (const FoundInvariants& i : f.invariants) all["invariants"].push_back(json_of(i));
   for (const MethodCheck& m : f.methods) all["methods"].push_back(json_of(m));
   if (!f.built_claims.empty()) all["built_states"] = f.built_claims;
+  if (f.requires_contents) all["requires_contents"] = true;
   if (!f.contents_gaps.empty()) all["contents_gaps"] = f.contents_gaps;
   for (const Property& p : f.properties)
     all["properties"].push_back(

@@ -100,9 +100,11 @@ struct UsedCells {
     const View old = in({}, c.object);
     std::vector columns{c.column(array), c.column(end.field), c.m.elements(type)};
     if (start) columns.push_back(c.column(start->field));
-    Layout::Capacity capacity{old.cells, c.name_of(array) + ".length"};
-    if (form == Form::open_ring)
-      capacity = {t.sum(old.cells, t.number(-1)), capacity.name + " - 1"};
+    const Wide unused = form == Form::open_ring ? 1 : 0;
+    const Layout::Capacity capacity{[*this, unused](const Logs& heap, Value object) {
+                                      return t.sum(in(heap, object).cells, t.number(-unused));
+                                    },
+                                    c.name_of(array) + (unused > 0 ? ".length - 1" : ".length")};
     return {name(),
             type,
             columns,
@@ -112,7 +114,7 @@ struct UsedCells {
                                        const Edit& edit) {
               return std::vector{mismatch(of, heap, object, edit, i)};
             },
-            capacity};
+            {capacity}};
   }
 };
 

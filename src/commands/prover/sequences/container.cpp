@@ -8,8 +8,22 @@ Container::Container(const SequenceTask& given, Positions& positions, Value hold
 
 bool Container::refutes(Term formula) {
   if (const auto known = refuted_.find(formula); known != refuted_.end()) return known->second;
-  const bool is_refuted = p.solver.refutes(formula);
+  const bool is_refuted = !p.solver.model_of(formula, {}, Instances::Depth::of_contents);
   return refuted_[formula] = is_refuted;
+}
+
+std::string Container::name_of(syntax::FieldOf f) const {
+  const std::string name = task.method.name_of_field(f);
+  std::string above;
+  for (std::size_t c = 0; c < m.program.classes.size() && !name.empty(); ++c) {
+    const syntax::ClassId id(c);
+    if (id == f.first || !syntax::is_subclass(m.program, id, f.first)) continue;
+    for (std::size_t slot = m.program[id].inherited; slot < m.program[id].fields.size(); ++slot)
+      if (!m.program[id].fields[slot].is_gap() &&
+          task.method.name_of_field({id, syntax::FieldSlot(slot)}) == name)
+        above += "super.";
+  }
+  return above + name;
 }
 
 bool Container::is_fixed(syntax::FieldOf f) const {

@@ -30,9 +30,8 @@ class Container {
   [[nodiscard]] syntax::Type type_of(syntax::FieldOf f) const {
     return syntax::field(m.program, f).type.resolved;
   }
-  [[nodiscard]] std::string name_of(syntax::FieldOf f) const {
-    return task.method.name_of_field(f);
-  }
+  /// A field that another one hides begins with "super.".
+  [[nodiscard]] std::string name_of(syntax::FieldOf f) const;
   /// No method of the class writes the field of an existing object.
   [[nodiscard]] bool is_fixed(syntax::FieldOf f) const;
   /// Returns the fields of the class that the source has, and that have a type of this kind.

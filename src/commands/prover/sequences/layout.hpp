@@ -4,7 +4,6 @@
 #pragma once
 
 #include <functional>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,7 +26,7 @@ struct Edit {
 
 struct Layout {
   struct Capacity {
-    Term most;
+    std::function<Term(const Logs& heap, Value object)> most;
     std::string name;
   };
   /// Returns conditions of which each holds if the object in this heap lacks the edited sequence. So one refutation is a proof.
@@ -40,7 +39,7 @@ struct Layout {
   Term length;                    // in the input, as are the elements
   std::function<Value(Term index)> element;
   Mismatches mismatches;
-  std::optional<Capacity> capacity{};
+  std::vector<Capacity> capacities{};  // the invariant keeps the length within each
 
   /// The stored value is the element that the edited sequence has at the index.
   [[nodiscard]] Term is_expected(Terms& t, const Edit& edit, Term index, Value stored) const;

@@ -10,6 +10,7 @@
 
 #include <heapsum/syntax/keeping.hpp>
 
+#include "capacities.hpp"
 #include "positions/tail_calls.hpp"
 #include "statement_proof.hpp"
 
@@ -60,7 +61,9 @@ class SequenceProver {
 
   std::vector<Layout> layouts_of(Container& c, std::size_t walks) const {
     const std::optional<syntax::FieldOf> key = task_.question.entries.key;
-    return key ? layouts_of_lists(c, walks, *key) : layouts_of_arrays(c);
+    std::vector<Layout> all = key ? layouts_of_lists(c, walks, *key) : layouts_of_arrays(c);
+    for (Layout& layout : all) add_fixed_capacities(c, layout);
+    return all;
   }
 
   /// Returns nothing for an error, and for a failure that nobody intends.
@@ -136,11 +139,16 @@ class SequenceProver {
             ? "it makes an object without elements"
             : fmt::format("it makes an object without elements, or throws {} and makes none",
                           fmt::join(thrown, " or "));
+    NewObject object{ends->returns, ends->heap, made, {}};
+    for (const auto& [i, p] : std::views::enumerate(program_[program_.entry].parameters))
+      if (is_whole_number(p.type.resolved))
+        object.numbers.push_back(p_.operands.at(static_cast<std::size_t>(i) + 1).term);
     for (const Layout& layout : layouts)
       if (std::ranges::any_of(
               layout.mismatches(layout, ends->heap, made, {Edit::Kind::clear}),
               [&](Term mismatch) { return c.refutes(t_.both(ends->returns, mismatch)); }))
-        add({sentence, {}}, layout, contents::Operation::construct, answer);
+        add({sentence, conventions_of(object, layout, c)}, layout, contents::Operation::construct,
+            answer);
     return answer;
   }
 

@@ -8,6 +8,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "capacities.hpp"
+
 namespace heapsum::prover {
 
 namespace {
@@ -42,6 +44,11 @@ class StatementProof {
       return open(3, "its effect on the elements is not proved");
     if (is_refuted(exits_.returns)) return open(4, "it refuses every call");
     conventions_.insert_range(result->conventions);
+    for (const Layout::Capacity& capacity : layout_.capacities)
+      if (!is_refuted(t_.both(exits_.returns, breaks(capacity))))
+        for (const auto& [choice, made] : as_limit(capacity, Limit::gives_way))
+          if (conventions_.emplace(choice, made).first->second != made)
+            return open(4, "it refuses an element for lack of room, but may also change that room");
     if (s_.may_be_null != kNoTerm && !is_refuted(t_.equal(s_.may_be_null, kZero)))
       conventions_[kNullElement] = "is stored";
     if (!s_.compared_by.empty()) conventions_["elements are compared by"] = s_.compared_by;
@@ -55,6 +62,13 @@ class StatementProof {
 
   /// The formula is false on each input that no case has taken.
   bool is_refuted(Term formula) { return c_.refutes(t_.both(rest_, formula)); }
+
+  /// A limit is neither lowered nor exceeded.
+  [[nodiscard]] Term breaks(const Layout::Capacity& capacity) const {
+    const Term before = capacity.most({}, c_.object);
+    return t_.either(t_.less(capacity.most(exits_.heap, c_.object), before),
+                     t_.less(before, s_.edit.length_after(t_, layout_.length)));
+  }
 
   bool has_edit(Term when, const Logs& heap, const Edit& edit) {
     if (edit.kind == Edit::Kind::none && std::ranges::all_of(layout_.columns, [&](ColumnId column) {
@@ -88,7 +102,8 @@ class StatementProof {
     const Term returns = t_.both(one.when, exits_.returns);
     if (!names.empty()) {
       if ((classes == Classes::one && names.size() > 1) || !is_refuted(returns)) return {};
-      return Result{fmt::format(" and throws {}", fmt::join(names, " or "))};
+      return Result{fmt::format(" and throws {}", fmt::join(names, " or ")), kTrue,
+                    one.conventions_of_throw};
     }
     const Result* result = result_among(one.results, one.when);
     if (result == nullptr || is_refuted(one.when) || !has_edit(returns, exits_.heap, {})) return {};
@@ -102,6 +117,7 @@ class StatementProof {
         clauses_ += fmt::format("; {} if {}, it changes no element{}",
                                 clauses_.empty() ? "but" : "else", one->text, behaviour->text);
         conventions_.insert_range(behaviour->conventions);
+        conventions_.insert_range(one->conventions);
         rest_ = t_.both(rest_, t_.no(one->when));
         cases.erase(one);
         return true;

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "capacities.hpp"
 #include "results.hpp"
 
 namespace heapsum::prover {
@@ -118,17 +119,14 @@ class StatementsOfRole {
                          prescribed("NullPointerException")});
     }
     if (s.edit.kind != Edit::Kind::insert) return;
-    std::vector<Layout::Capacity> capacities;
-    if (layout_.capacity) capacities.push_back(*layout_.capacity);
-    for (const syntax::FieldOf& f : c_.fields(syntax::Type::Kind::integer))
-      if (c_.is_fixed(f) && c_.always(t_.at_most(n_, c_.initial(f))))
-        capacities.push_back({c_.initial(f), c_.name_of(f)});
-    for (const auto& [most, text] : capacities)
-      s.cases.push_back(refusal({.text = fmt::format("it holds at least {} elements", text),
-                                 .when = t_.at_most(most, n_),
-                                 .is = Case::Is::optional,
-                                 .thrown = prescribed("IllegalStateException")},
-                                refused));
+    for (const Layout::Capacity& capacity : layout_.capacities)
+      s.cases.push_back(
+          refusal({.text = fmt::format("it holds at least {} elements", capacity.name),
+                   .when = t_.at_most(capacity.most({}, c_.object), n_),
+                   .is = Case::Is::optional,
+                   .thrown = prescribed("IllegalStateException"),
+                   .conventions = as_limit(capacity, Limit::holds)},
+                  refused));
   }
 
   // Statements.
@@ -270,16 +268,20 @@ class StatementsOfRole {
     if (const Typed x = argument('E'); x.type.is_reference()) {
       const Term is_null = t_.equal(x.value.term, kZero);
       if (c_.always(t_.implies(is_null, t_.equal(found.position, n_)))) denials.clear();
-      for (Result& denial : denials) denial.conventions[kNullElement] = "is refused";
+      const contents::Conventions refuses{{kNullElement, "is refused"}};
+      for (Result& denial : denials) denial.conventions.insert_range(refuses);
       const std::string_view thrown = prescribed("NullPointerException");
-      s.cases.insert(s.cases.begin(),
-                     {{name('E') + " is null", is_null, Case::Is::of_null, denials, true, thrown},
-                      {name('E') + " is null and there is some element",
-                       t_.both(is_null, t_.no(is_empty_)),
-                       Case::Is::of_null,
-                       {},
-                       true,
-                       thrown}});
+      s.cases.insert(
+          s.cases.begin(),
+          {{name('E') + " is null", is_null, Case::Is::of_null, denials, true, thrown, {}, refuses},
+           {name('E') + " is null and there is some element",
+            t_.both(is_null, t_.no(is_empty_)),
+            Case::Is::of_null,
+            {},
+            true,
+            thrown,
+            {},
+            refuses}});
     }
     all_.push_back(std::move(s));
   }

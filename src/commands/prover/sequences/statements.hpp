@@ -26,6 +26,7 @@ struct Statement {
     std::vector<Result> results{};
     bool may_throw = true;
     std::string_view thrown{};  // the class that java.util prescribes
+    contents::Conventions conventions{}, conventions_of_throw{};
   };
 
   std::string effect;  // it continues "it"

@@ -44,8 +44,8 @@ class Instances {
 
   void add(Rule rule) { rules_.push_back(std::move(rule)); }
 
-  /// The generations of instances that a query tries.
-  enum class Depth : std::uint8_t { shallow = 2, full = 5 };
+  /// The generations of instances that a query tries. A statement about contents must also relate its own search to the method's.
+  enum class Depth : std::uint8_t { shallow = 2, full = 5, of_contents = 8 };
 
   /// `premises` hold in this query alone.
   std::optional<Model> model_of(Term formula, std::span<const Rule* const> premises = {},

@@ -25,7 +25,7 @@ std::optional<DataField> sentinel_of(const ContainerClass& of) {
   const auto method = std::ranges::find_if(of.members, [](const ClassMember& m) {
     return !m.roles.empty() && m.roles[0].operation != contents::Operation::construct;
   });
-  const auto target = method == of.members.end() ? nullptr : method->target();
+  const auto target = method == of.members.end() ? nullptr : method->target(MemberCode::of_user);
   if (!target || target->program.assumptions.empty()) return std::nullopt;
   const auto plan = task::plan_of(*target);
   if (!plan) return std::nullopt;
@@ -35,7 +35,7 @@ std::optional<DataField> sentinel_of(const ContainerClass& of) {
                                                                      : std::nullopt;
 }
 
-/// The constructor gives each field of the receiver that can hold a node only null, or the sentinel.
+/// The constructor gives each field of the receiver that can hold a node only null, or the sentinel. It makes no other node.
 bool links_no_node(const DataFlows& flows, const ContainerClass& of) {
   const DataField& key = of.storage.value().key;
   const auto stores_only = [&](const std::optional<DataField>& sentinel) {
@@ -49,8 +49,10 @@ bool links_no_node(const DataFlows& flows, const ContainerClass& of) {
              (!sources.empty() && std::ranges::all_of(sources, is_no_node));
     });
   };
-  return key.of == DataField::Of::other &&
-         (stores_only(std::nullopt) || stores_only(sentinel_of(of)));
+  if (key.of != DataField::Of::other) return false;
+  if (!flows.allocated.contains(key.family) && stores_only(std::nullopt)) return true;
+  const std::optional<DataField> sentinel = sentinel_of(of);
+  return sentinel && stores_only(sentinel);
 }
 
 /// Each argument of the constructor is kept in the receiver, as a comparator is, or gives the length of an array.
@@ -61,6 +63,23 @@ bool has_only_settings(const DataFlows& flows, std::size_t parameters) {
   return std::ranges::all_of(std::views::iota(0UZ, parameters), [&](std::size_t i) {
     return used.contains({DataSource::Kind::parameter, i});
   });
+}
+
+/// The provers judge the further data of a method that changes the entries, since an invariant may determine it.
+std::optional<std::string> further_data_written(const ClassMember& member,
+                                                const EntryStorage& storage) {
+  if (!contents::changes_entries(member.roles.at(0).operation))
+    for (const DataField& f : storage.derived)
+      if (member.flows.value().stored_in_old.contains(f)) return f.name;
+  return std::nullopt;
+}
+
+std::vector<std::string> names_of_parameters(const programs::Target& target) {
+  const auto source = target.front_end();
+  return {std::from_range, target.program[target.program.entry].parameters |
+                               std::views::transform([&](const syntax::Parameter& p) {
+                                 return source->variable_name(p.name);
+                               })};
 }
 
 contents::Answer contents_on_trees(const task::Task& task, const unfold::Plan& plan,
@@ -109,24 +128,28 @@ contents::Answer answer_for(const ClassMember& member, const ContainerClass& of,
   };
   if (operation == contents::Operation::construct) {
     const DataFlows& flows = member.flows.value();
-    if (!has_only_settings(flows, member.parameters)) return open("an argument may be an element");
+    if (member.may_take_elements || !has_only_settings(flows, member.parameters))
+      return open("an argument may be an element");
     if (links_no_node(flows, of))
       return {AnswerKind::proved, operation,
               flows.may_throw ? "it makes an empty object, or throws and makes none"
                               : "it makes an empty object"};
   }
+  if (const auto further = further_data_written(member, of.storage.value()))
+    return {AnswerKind::not_covered, operation, "it writes further data of a node, in " + *further};
   const Budget budget = settings.budget.until(end);
   const auto stopped = [&] {
     return open(sentence_of(budget.is_cancelled() ? ProofLimit::interrupt : ProofLimit::timeout));
   };
-  const auto lowered = budget.is_expired() ? nullptr : member.target();
+  const auto lowered = budget.is_expired() ? nullptr : member.target(MemberCode::of_user);
   if (!lowered) return budget.is_expired() ? stopped() : open("its code could not be read");
   programs::Target target = *lowered;
   const auto entries = entries_in(target, of.storage.value());
   if (!entries) return open("the nodes have several classes");
   if (!syntax::keeps_invariants(target.program)) return open("no invariant is about it");
   const task::Task task{target, settings, {}, end};
-  contents::Answer answer = of_provers(task, {member.roles, *entries});
+  contents::Answer answer =
+      of_provers(task, {roles_by_names(member.roles, names_of_parameters(target)), *entries});
   if (answer.kind == AnswerKind::not_covered && operation == contents::Operation::construct)
     return open("");
   return answer.kind != AnswerKind::proved && budget.is_expired() ? stopped() : answer;

@@ -16,6 +16,7 @@
 #include "keeping/any_size.hpp"
 #include "keeping/on_trees.hpp"
 #include "keeping/verdicts.hpp"
+#include "owned_entries.hpp"
 
 namespace heapsum::check {
 
@@ -194,6 +195,10 @@ class ClassClaims {
                                 std::ranges::none_of(class_.members, is_chosen_constructor);
       if (excludes_all || !std::ranges::all_of(made, is_proved, &Method::answer))
         gaps.emplace_back("it is not proved that a new object is empty");
+      // A constructor that is not checked has its choices too.
+      for (const Method& m : made) all.push_back(m);
+      if (auto why = why_entries_may_be_shared(class_, settings_.how, end_))
+        gaps.push_back(*std::move(why));
     }
     std::vector<std::pair<std::string, std::vector<contents::Conventions>>> choices;
     for (const Method& m : all)

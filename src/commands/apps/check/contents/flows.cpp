@@ -2,6 +2,7 @@
 #include "flows.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include <heapsum/classfile/descriptor.hpp>
@@ -9,6 +10,8 @@
 #include <heapsum/syntax/children.hpp>
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/syntax/roles.hpp>
+
+#include "java/assertions.hpp"
 
 namespace heapsum::check {
 
@@ -44,24 +47,6 @@ syntax::ClassId class_of_static(const syntax::Program& program, const syntax::Fi
              : syntax::ClassId(static_cast<std::size_t>(owner - program.classes.begin()));
 }
 
-/// Containers may share such a static field, since it has no cell.
-bool holds_empty_array(const syntax::Program& program, syntax::FieldSlot of_class) {
-  using namespace syntax;
-  const Type type = field(program, program.statics.value(), of_class).type.resolved;
-  if (type.kind != Type::Kind::object || !is_array(program, type.of)) return false;
-  bool is_written = false;
-  for (const Expr& e : program.exprs) {
-    const auto* write = std::get_if<WriteField>(&e.node);
-    if (write == nullptr || !write->of_class || write->slot != of_class) continue;
-    const auto* made = std::get_if<NewArray>(&program[write->value].node);
-    const auto* length =
-        made != nullptr ? std::get_if<Integer>(&program[made->length].node) : nullptr;
-    if (length == nullptr || length->value != 0) return false;
-    is_written = true;
-  }
-  return is_written;
-}
-
 class SourceTracker {
  public:
   explicit SourceTracker(const programs::Target& target)
@@ -72,13 +57,9 @@ class SourceTracker {
       local(start, syntax::LocalSlot(i + 1)).insert({DataSource::Kind::parameter, i});
     local(start, syntax::LocalSlot(0U)).insert({other});
     methods_ = {start};
-    do {
-      // A call adds its targets to the list.
-      for (std::size_t next = 0; next < methods_.size();) {
-        const syntax::MethodId m = methods_[next++];
-        add(results_[m], sources(program_[m].body, m));
-      }
-    } while (std::exchange(has_grown_, false));
+    do follow_methods();
+    while (std::exchange(has_grown_, false));
+    flows_.stored_by_assertions = stored_by_assertions();
     flows_.result = results_[start];
     const syntax::CallGraph graph(program_);
     for (const syntax::MethodId m : syntax::invariant_methods(program_))
@@ -89,6 +70,24 @@ class SourceTracker {
 
  private:
   using enum DataSource::Kind;
+
+  /// A call adds its targets to the list.
+  void follow_methods() {
+    for (std::size_t next = 0; next < methods_.size();) {
+      const syntax::MethodId m = methods_[next++];
+      add(results_[m], sources(program_[m].body, m));
+    }
+  }
+
+  /// Requires: the sources of all variables are complete.
+  [[nodiscard]] std::set<DataField> stored_by_assertions() const {
+    SourceTracker alone = *this;
+    alone.flows_ = {};
+    alone.methods_ = {};
+    for (const auto& [block, in] : conditions_) alone.sources(block, in);
+    alone.follow_methods();
+    return {std::from_range, alone.flows_.stored_in_old | std::views::keys};
+  }
 
   DataSources& local(syntax::MethodId m, syntax::LocalSlot slot) { return locals_[{m, slot}]; }
 
@@ -113,11 +112,18 @@ class SourceTracker {
 
   void store(const DataField& f, const DataSources& holders, const DataSources& value) {
     flows_.stored[f].insert_range(value);
+    flows_.holders[f].insert_range(holders);
     if (holders != DataSources{{allocation}}) flows_.stored_in_old[f].insert_range(value);
   }
 
+  [[nodiscard]] bool has_state(syntax::ClassId c) const {
+    return roles_.library.contains(c) && !roles_.values.contains(c) &&
+           !roles_.element_types.contains(c) && c != program_.object;
+  }
+
   /// A method of a library passes its operands on, unless it compares two objects or returns an array. So its callers do not mix their values.
-  DataSources of_call(const syntax::Invoke& call, const std::vector<DataSources>& operands) {
+  DataSources of_call(const syntax::Invoke& call, const std::vector<DataSources>& operands,
+                      bool is_in_user_code) {
     const syntax::Method& declared = program_[call.target];
     DataSources result;
     for (const syntax::MethodId m : syntax::targets_of(program_, call)) {
@@ -127,6 +133,9 @@ class SourceTracker {
       result.insert_range(results_[m]);
     }
     if (!declared.is_library && !roles_.passing.contains(call.target)) return result;
+    if (!call.of_class && is_in_user_code && has_state(program_[call.object].type.of) &&
+        !operands[0].contains({allocation}))
+      flows_.holders[{}].insert_range(operands[0]);
     if (const syntax::Type type = declared.result.resolved;
         type.kind == syntax::Type::Kind::object && syntax::is_array(program_, type.of) &&
         !roles_.passing.contains(call.target))
@@ -149,18 +158,19 @@ class SourceTracker {
     if (std::holds_alternative<Throw>(node) || roles_.starts.contains(e) || is_kept(program_, e) ||
         std::ranges::contains(program_.assumptions, e))
       return {};
+    if (assertions_.is_condition(e)) conditions_.emplace(e, in);
     if (const auto* let = std::get_if<Let>(&node)) {
       add(local(in, let->slot), sources(let->value, in));
       return sources(let->body, in);
     }
     std::vector<DataSources> parts;
     for (const ExprId part : children(node)) parts.push_back(sources(part, in));
-    if (const auto* call = std::get_if<Invoke>(&node)) return of_call(*call, parts);
+    if (const auto* call = std::get_if<Invoke>(&node))
+      return of_call(*call, parts, !program_[in].is_library);
     if (const auto* variable = std::get_if<Variable>(&node)) return local(in, variable->slot);
     if (const auto* assign = std::get_if<Assign>(&node))
       return add(local(in, assign->slot), parts[0]);
     if (const auto* read = std::get_if<ReadField>(&node)) {
-      if (read->of_class && holds_empty_array(program_, read->slot)) return {{constant}};
       // The field of a box is as good as the box.
       if (const auto f = data_field(target_, field_of(program_, *read))) return {{field, 0, *f}};
       parts.push_back({{other}});
@@ -182,6 +192,8 @@ class SourceTracker {
     DataSources all;
     if (is.operator()<Null>()) return {{null}};
     if (is.operator()<Boolean, Integer, Decimal, Text>()) return {{constant}};
+    if (const auto* made = std::get_if<New>(&node))
+      flows_.allocated.insert(family_of_class(target_, made->of));
     if (is.operator()<NewArray>()) flows_.lengths.insert_range(parts[0]);
     if (is.operator()<New, NewArray>()) return {{allocation}};
     if (is.operator()<Equal, Compare>()) {
@@ -206,6 +218,8 @@ class SourceTracker {
   std::vector<syntax::MethodId> methods_;
   std::map<std::pair<syntax::MethodId, syntax::LocalSlot>, DataSources> locals_;
   std::map<syntax::MethodId, DataSources> results_;
+  const Assertions assertions_{program_};
+  std::map<syntax::ExprId, syntax::MethodId> conditions_;
   DataFlows flows_;
   bool has_grown_ = false;
 };

@@ -2,8 +2,11 @@
 #include "members.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <ranges>
+
+#include <fmt/format.h>
 
 #include <heapsum/analysis/code.hpp>
 #include <heapsum/callers/api.hpp>
@@ -36,9 +39,16 @@ ValueSort value_sort_of(const syntax::Program& program, syntax::Type type) {
                                 : ValueSort::number;
 }
 
+bool is_type_of_setting(const classfile::FieldType& type) {
+  constexpr auto kClasses = std::to_array<std::string_view>(
+      {"java/util/Comparator", "java/lang/Class", "java/lang/String"});
+  return type.dimensions == 0 && (type.kind != classfile::TypeKind::reference ||
+                                  std::ranges::contains(kClasses, type.class_name));
+}
+
 /// The first instructions are enough unless the user's own code is deferred.
 SharedTarget lowered_member(const programs::Project& project, const programs::Entry& entry,
-                            const Budget& budget) {
+                            const Budget& budget, MemberCode code) {
   const auto is_users = [&](const std::string& method) {
     return project.has(method.substr(0, method.find('.')));
   };
@@ -47,15 +57,18 @@ SharedTarget lowered_member(const programs::Project& project, const programs::En
     return project.subject(entry.owner)->target(entry.method, syntax::Unfit::nothing, demand);
   };
   auto made = lowered({budget, lower::Extent{}});
-  if (made && std::ranges::any_of(deferred_in(made.value()) | std::views::values, is_users))
+  if (made && (code == MemberCode::all ||
+               std::ranges::any_of(deferred_in(made.value()) | std::views::values, is_users)))
     made = lowered({budget});
   if (!made || budget.is_expired()) return nullptr;
   return std::make_shared<const programs::Target>(std::move(made).value());
 }
 
-/// Returns those of the class, and those that it inherits from the user's classes.
+/// Returns those of the class, and those that it inherits from the user's classes. Without another constructor, callers get their
+/// objects from the private ones.
 std::map<std::string, const classfile::Method*> callable_methods(const programs::Project& project,
                                                                  const std::string& owner) {
+  const auto is_constructor = [](const classfile::Method* m) { return m->name == "<init>"; };
   std::map<std::string, const classfile::Method*> all;
   for (std::string name = owner; project.has(name);) {
     const auto file = project.class_path().find(name);
@@ -64,6 +77,9 @@ std::map<std::string, const classfile::Method*> callable_methods(const programs:
       if (const classfile::Method* m = callers::declared_method(*file.value(), method.entry);
           m != nullptr && (name == owner || (m->name != "<init>" && !m->flags.is_static())))
         all.emplace(method.entry, m);
+    if (name == owner && std::ranges::none_of(all | std::views::values, is_constructor))
+      for (const classfile::Method& m : file.value()->methods)
+        if (is_constructor(&m)) all.emplace(fmt::format("{}{}", m.name, m.descriptor), &m);
     name = file.value()->super_name.value_or("");
   }
   return all;
@@ -83,9 +99,11 @@ std::vector<ClassMember> members_of_java(const programs::Project& project, const
     if (m->type->returns) one.result = value_sort_of(*m->type->returns);
     one.is_static = m->flags.is_static();
     one.is_constructor = m->name == "<init>";
-    all.push_back({method, {}, [&project, entry = programs::Entry{owner, method}, budget] {
-                     return lowered_member(project, entry, budget);
-                   }});
+    all.push_back(
+        {method, {}, [&project, entry = programs::Entry{owner, method}, budget](MemberCode code) {
+           return lowered_member(project, entry, budget, code);
+         }});
+    all.back().may_take_elements = !std::ranges::all_of(m->type->parameters, is_type_of_setting);
   }
   const programs::Selection selection(project.wanted());
   for (auto [member, roles, method] : std::views::zip(all, roles_of(shape), shape.methods)) {
@@ -95,7 +113,7 @@ std::vector<ClassMember> members_of_java(const programs::Project& project, const
   }
   for (ClassMember& member : all)
     member.read_flows = [lower = member.target]() -> std::optional<DataFlows> {
-      const SharedTarget target = lower();
+      const SharedTarget target = lower(MemberCode::of_user);
       return target ? std::optional(flows_of(*target, target->program.entry)) : std::nullopt;
     };
   return all;
@@ -141,7 +159,7 @@ std::vector<ClassMember> members_of_javalite(const programs::TargetList& list,
         at == checked.end() ? std::nullopt : std::optional(*at);
     all.push_back({number ? list.methods[*number].method : m.name,
                    {},
-                   [&list, number]() -> SharedTarget {
+                   [&list, number](MemberCode) -> SharedTarget {
                      if (!number) return nullptr;
                      const auto made = list.target(*number, {});
                      return made ? made.value() : nullptr;

@@ -2,6 +2,7 @@
 // All methods that callers of a class can use, with their roles and data flows. It does not matter which of them are checked.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <vector>
@@ -14,16 +15,20 @@
 
 namespace heapsum::check {
 
+/// With `of_user`, the bodies of a library may be deferred.
+enum class MemberCode : std::uint8_t { of_user, all };
+
 struct ClassMember {
   std::string method;  // as an Entry has it
   std::vector<contents::Role> roles{};
   /// Returns null if the method cannot be lowered in time, or is of Javalite and not checked.
-  std::function<std::shared_ptr<const programs::Target>()> target{};
+  std::function<std::shared_ptr<const programs::Target>(MemberCode)> target{};
   /// It may lower the method, so its result is kept in the next.
   std::function<std::optional<DataFlows>()> read_flows{};
   std::optional<DataFlows> flows{};  // unset: they are not known
   std::size_t parameters = 0;
-  bool is_excluded = false;  // by --exclude
+  bool may_take_elements = false;  // a parameter has no type that a setting has
+  bool is_excluded = false;        // by --exclude
 };
 
 /// A class is no container unless some method takes or gives an element.

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <ranges>
 
 #include <heapsum/drivers/meanings.hpp>
@@ -69,6 +70,19 @@ bool has_special_value(std::string_view method) {
                            [&](std::string_view start) { return method.starts_with(start); });
 }
 
+/// The name has one of the words, which are in lower case: "IntSet" has "set", and "Settings" has not.
+bool has_word(std::string_view name, std::string_view words) {
+  const auto goes_on = [](unsigned char a, unsigned char b) {
+    return std::isalpha(a) != 0 && std::islower(b) != 0;
+  };
+  return std::ranges::any_of(name | std::views::chunk_by(goes_on), [&](const auto& part) {
+    return drivers::any_word(words, [&](std::string_view word) {
+      return std::ranges::equal(word, part, {}, {},
+                                [](unsigned char c) { return std::tolower(c); });
+    });
+  });
+}
+
 class RoleMatcher {
  public:
   explicit RoleMatcher(const ClassShape& shape) : shape_(shape) {
@@ -84,7 +98,7 @@ class RoleMatcher {
     auto insertion = first_insertion(drivers::meanings_of_list_or_set(), "E");
     // `insert(int, int)` of a list takes an index.
     if (insertion == shape.methods.end() &&
-        (!shape.name.contains("List") || shape.name.contains("Map"))) {
+        (!has_word(shape.name, "list") || has_word(shape.name, "map"))) {
       insertion = first_insertion(drivers::meanings_of_map(), "EV");
       is_map_ = insertion != shape.methods.end();
     }
@@ -105,16 +119,36 @@ class RoleMatcher {
           drivers::meanings_of_both()})
       for (const drivers::Meaning& row : rows)
         if (row.operation != Operation::none && fits(row, m))
-          all.push_back({row.operation, row.parameters, m.result.has_value(), "", copies()});
+          all.push_back(
+              {beside_others(row.operation), row.parameters, m.result.has_value(), "", copies()});
     return all;
   }
 
  private:
+  [[nodiscard]] bool has(Operation operation) const {
+    return std::ranges::any_of(drivers::meanings_of_both(), [&](const drivers::Meaning& row) {
+      return row.operation == operation &&
+             std::ranges::any_of(shape_.methods,
+                                 [&](const MethodShape& m) { return fits(row, m); });
+    });
+  }
+
+  /// The way in which a class takes its elements settles a name that leaves the end open.
+  [[nodiscard]] Operation beside_others(Operation operation) const {
+    using enum Operation;
+    if (operation == push && std::ranges::contains(shape_.methods, "dequeue", &MethodShape::name))
+      return enqueue;
+    if ((operation != peek && operation != top) || has(remove_min) == has(remove_max))
+      return operation;
+    return has(remove_min) ? min : max;
+  }
+
   [[nodiscard]] contents::Role::Copies copies() const {
     using enum contents::Role::Copies;
     if (shape_.interfaces.contains("Set")) return one;
-    if (shape_.name.contains("Multi") || shape_.name.contains("Bag")) return many;
-    return shape_.name.contains("Set") ? one : any;
+    if (has_word(shape_.name, "multi multiset bag")) return many;
+    if (has_word(shape_.name, "set")) return one;
+    return has_word(shape_.name, "queue heap stack") ? many : any;
   }
 
   [[nodiscard]] bool fits(char letter, ValueSort sort) const {
@@ -157,6 +191,19 @@ std::vector<std::vector<contents::Role>> roles_of(const ClassShape& shape) {
   return {std::from_range, shape.methods | std::views::transform([&](const MethodShape& m) {
                              return matcher.roles(m);
                            })};
+}
+
+std::vector<contents::Role> roles_by_names(const std::vector<contents::Role>& roles,
+                                           const std::vector<std::string>& parameters) {
+  const auto fits = [](char letter, const std::string& name) {
+    if (has_word(name, "index idx position pos")) return letter == 'I';
+    return letter != 'I' || !has_word(name, "value val item element elem key data");
+  };
+  std::vector<contents::Role> fitting(
+      std::from_range, roles | std::views::filter([&](const contents::Role& role) {
+                         return std::ranges::equal(role.parameters, parameters, fits);
+                       }));
+  return fitting.empty() ? roles : fitting;
 }
 
 std::vector<std::string> interfaces_with_roles() {

@@ -32,6 +32,10 @@ struct ClassShape {
 /// Returns the roles of each method. There are several if an int may be an index or an element.
 std::vector<std::vector<contents::Role>> roles_of(const ClassShape& shape);
 
+/// Returns the roles that fit the names of the parameters, where such a name says "index" or "element". If none fits, it returns all.
+std::vector<contents::Role> roles_by_names(const std::vector<contents::Role>& roles,
+                                           const std::vector<std::string>& parameters);
+
 /// Returns the interfaces of java.util that give roles.
 std::vector<std::string> interfaces_with_roles();
 

@@ -97,6 +97,8 @@ class StorageFinder {
 
   void note_data(const DataFlows& flows) {
     checked_.insert_range(flows.checked);
+    for (const DataField& f : {found_.key, found_.value.value_or(found_.key)})
+      if (f.of == FieldKind::cells || flows.stored_in_old.contains(f)) found_.changing.insert(f);
     for (const auto& [f, sources] : flows.stored)
       if (is_further_field(f) && std::ranges::any_of(sources, [&](const DataSource& s) {
             return s.kind == DataSource::Kind::parameter || is_of_entry(s);
@@ -111,15 +113,16 @@ class StorageFinder {
           with_null->second.contains({DataSource::Kind::field, 0, *found_.value});
   }
 
-  /// The rule of ownership protects only what the invariant reads, and that need not include the cells.
-  [[nodiscard]] bool may_share_array(const DataFlows& flows) const {
-    DataField array = found_.key;
-    array.of = FieldKind::receiver;
-    const auto stored = flows.stored.find(array);
-    return found_.key.of == FieldKind::cells && stored != flows.stored.end() &&
-           std::ranges::any_of(stored->second, [](const DataSource& s) {
-             return s.kind == DataSource::Kind::parameter || s.kind == DataSource::Kind::field;
-           });
+  /// A statement compares elements by their identity, and says nothing of what is inside them.
+  [[nodiscard]] bool may_write_element(const ClassMember& member, const DataFlows& flows) const {
+    DataSources arguments = parameters_as('E', member, false);
+    arguments.merge(parameters_as('V', member, false));
+    return std::ranges::any_of(flows.holders, [&](const auto& write) {
+      const auto& [f, holders] = write;
+      return f.of == FieldKind::other && (f.family.empty() || f.family != found_.key.family) &&
+             (meet(arguments, holders) ||
+              std::ranges::any_of(holders, [&](const DataSource& s) { return is_of_entry(s); }));
+    });
   }
 
   [[nodiscard]] std::string obstacle() const {
@@ -137,8 +140,10 @@ class StorageFinder {
             (meet(arguments, sources) ||
              std::ranges::any_of(sources, [&](const DataSource& s) { return is_of_entry(s); })))
           return fmt::format("a key or a value is also kept in {}", f.name);
-      if (may_share_array(*flows))
-        return fmt::format("the array in {} may be shared", found_.key.name);
+      if (std::ranges::any_of(flows->stored_by_assertions,
+                              [&](const DataField& f) { return found_.is_state(f, *flows); }))
+        return "an assert changes the container, which it does not without -ea";
+      if (may_write_element(*member, *flows)) return "a method may change an element itself";
       for (const auto& [f, sources] : flows->stored_in_old)
         if (is_further_field(f) && !checked_.contains(f) &&
             sources.contains({DataSource::Kind::constant}))
@@ -189,10 +194,25 @@ std::optional<syntax::FieldOf> declared_in_node(programs::Target& target, const 
 
 }  // namespace
 
+bool EntryStorage::is_state(const DataField& f, const DataFlows& flows) const {
+  return f == key || f == value || derived.contains(f) || flows.checked.contains(f);
+}
+
 bool EntryStorage::is_changed_by(const DataFlows& flows) const {
-  return std::ranges::any_of(flows.stored_in_old | std::views::keys, [&](const DataField& f) {
-    return f == key || f == value || derived.contains(f) || flows.checked.contains(f);
-  });
+  return std::ranges::any_of(flows.stored_in_old | std::views::keys,
+                             [&](const DataField& f) { return is_state(f, flows); });
+}
+
+std::set<syntax::FieldOf> changing_entries_in(programs::Target& target,
+                                              const EntryStorage& storage) {
+  std::set<syntax::FieldOf> all;
+  for (DataField f : storage.changing) {
+    const bool is_array = f.of == FieldKind::cells;
+    if (is_array) f.of = FieldKind::receiver;
+    if (const auto declared = is_array ? field_named(target, f) : declared_in_node(target, f))
+      all.insert(*declared);
+  }
+  return all;
 }
 
 std::optional<EntryStorage> storage_of(const std::vector<ClassMember>& members) {

@@ -15,10 +15,14 @@ struct EntryStorage {
   DataField key{};
   std::optional<DataField> value{};
   std::set<DataField> derived{};
+  std::set<DataField>
+      changing{};  // the key and the value, if they are in cells or a method overwrites them
   bool is_value_compared_with_null = false;
   std::string why_not_plain{};  // empty: they are
 
-  /// The call may write an entry, or what the invariant reads, in an object that exists already.
+  /// The field holds data of an entry, or the invariant reads it.
+  [[nodiscard]] bool is_state(const DataField& f, const DataFlows& flows) const;
+  /// The call may write such a field in an object that exists already.
   [[nodiscard]] bool is_changed_by(const DataFlows& flows) const;
 };
 
@@ -27,5 +31,9 @@ std::optional<EntryStorage> storage_of(const std::vector<ClassMember>& members);
 
 /// Declares the fields of an entry that the program lacks. A method that forgets to copy a value has no such field.
 std::optional<contents::Entries> entries_in(programs::Target& target, const EntryStorage& storage);
+
+/// The same for `changing`. The field of an array stands for its cells.
+std::set<syntax::FieldOf> changing_entries_in(programs::Target& target,
+                                              const EntryStorage& storage);
 
 }  // namespace heapsum::check

@@ -3,10 +3,14 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
+#include <set>
 
 #include <heapsum/closure/blocks.hpp>
 #include <heapsum/syntax/children.hpp>
+#include <heapsum/syntax/keeping.hpp>
 #include <heapsum/syntax/operators.hpp>
+#include <heapsum/syntax/reach.hpp>
 #include <heapsum/task/clauses.hpp>
 
 namespace heapsum::check {
@@ -28,6 +32,18 @@ bool is_always_checked(const syntax::Program& program, ExprId at) {
   return (call != nullptr && !call->of_class) ||
          std::holds_alternative<syntax::ReadElement>(node) ||
          std::holds_alternative<syntax::WriteElement>(node);
+}
+
+/// A new object takes few branches of its invariant, which shows no gap.
+std::set<syntax::MethodId> methods_only_asserted(const syntax::Program& program) {
+  std::set<syntax::MethodId> all;
+  if (!syntax::keeps_invariants(program) || !program.assumptions.empty()) return all;
+  const syntax::CallGraph graph(program);
+  for (const syntax::MethodId invariant : syntax::invariant_methods(program)) {
+    all.insert(invariant);
+    all.merge(graph.reached(program[invariant].body));
+  }
+  return all;
 }
 
 }  // namespace
@@ -85,8 +101,11 @@ std::vector<report::UnreachedLines> TakenBranches::unreached(const programs::Tar
                                                              const java::JavaView& view) const {
   std::map<std::string, std::map<std::uint32_t, bool>> is_reached;  // by file and line
   std::set<std::pair<std::string, std::uint32_t>> with_unchecked;
-  for (const syntax::Method& method : program_.methods) {
-    if (method.kind == syntax::Method::Kind::abstract || !view.is_users(method.body)) continue;
+  const std::set<syntax::MethodId> only_asserted = methods_only_asserted(program_);
+  for (const auto& [id, method] : std::views::enumerate(program_.methods)) {
+    if (method.kind == syntax::Method::Kind::abstract || !view.is_users(method.body) ||
+        only_asserted.contains(syntax::MethodId(static_cast<std::size_t>(id))))
+      continue;
     ExprId code =
         method.body;  // Its declarations and its list of blocks have no line of their own.
     while (const auto* local = std::get_if<syntax::Let>(&program_[code].node)) code = local->body;

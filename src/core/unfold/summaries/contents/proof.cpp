@@ -85,7 +85,13 @@ void add_templates(const FollowedCall& call, const Dimensions& dimensions, const
   for (auto [known, found] : std::views::zip(solution, more)) known.append_range(found);
 }
 
-Refusals refusals_in(const TreeTask& task, const Case& c) {
+bool throws_a(const syntax::Program& program, const syntax::Throw& thrown, std::string_view name) {
+  return name.empty() ||
+         std::ranges::any_of(program[program[thrown.value].type.of].is_a,
+                             [&](syntax::ClassId of) { return program[of].name == name; });
+}
+
+Refusals refusals_in(const TreeTask& task, const contents::Role& role, const Case& c) {
   using namespace syntax;
   const Program& program = task.program;
   const CallGraph graph = folded_code(program, task.plan.roles);
@@ -108,8 +114,9 @@ Refusals refusals_in(const TreeTask& task, const Case& c) {
     const auto* invoke = std::get_if<Invoke>(&program[e].node);
     const bool uses_key = (read != nullptr && !read->of_class && may_be_key(read->object)) ||
                           (invoke != nullptr && !invoke->of_class && may_be_key(invoke->object));
-    if (std::holds_alternative<Throw>(program[e].node) ? !dead.contains(e)
-                                                       : uses_key && c.is_key_null)
+    const auto* thrown = std::get_if<Throw>(&program[e].node);
+    if (thrown != nullptr ? !dead.contains(e) && throws_a(program, *thrown, prescribed_throw(role))
+                          : uses_key && c.is_key_null)
       all.emplace(e, Refusal::on_any_input);
   }
   return all;
@@ -133,6 +140,11 @@ class ContentsProver {
       const auto of_null = in_case({true, values, true});
       if (!of_null) return open(answer, of_null.error(), "for a null key, ");
       all.words += "; " + of_null.value().words;
+      for (const auto& [choice, made] : of_null.value().conventions)
+        if (all.conventions.emplace(choice, made).first->second != made) {
+          answer.sentence = "a null key gives another result than an absent one";
+          return answer;
+        }
     }
     if (all.has_object_as_key) all.words += "; keys that compare as equal count as one key";
     if (values == Values::never_null) {
@@ -156,8 +168,8 @@ class ContentsProver {
 
   Result<Met, Unproved> in_case(const Case& c) {
     return attempted(task_.names, [&] {
-      Subject subject({task_.program, task_.plan, refusals_in(task_, c), task_.names}, limits_,
-                      costs_);
+      Subject subject({task_.program, task_.plan, refusals_in(task_, role_, c), task_.names},
+                      limits_, costs_);
       return proof(subject, c);
     });
   }
@@ -167,6 +179,21 @@ class ContentsProver {
       if (contents::changes_entries(role_.operation) && !follows_from_invariant(m, f))
         throw NotCovered{
             fmt::format("a node has further data in {}", syntax::field(task_.program, f).name)};
+  }
+
+  /// The sums count keys by their rank, wherever they are. Callers of some containers can tell more.
+  void refuse_lost_distinctions(const Measures& m, const FollowedEntry& entry) const {
+    const syntax::Type type = syntax::field(task_.program, entries_.key.value()).type.resolved;
+    const bool is_box = std::ranges::any_of(
+        task_.plan.roles.boxers | std::views::keys,
+        [&](syntax::MethodId boxer) { return task_.program[boxer].owner == type.of; });
+    if (entry.may_repeat && type.is_reference() && !is_box &&
+        role_.copies != contents::Role::Copies::one && contents::changes_entries(role_.operation))
+      throw NotCovered{"keys that compare as equal may be different objects"};
+    if (!m.order && task_.plan.links.size() == 1 &&
+        (role_.operation == contents::Operation::push ||
+         role_.operation == contents::Operation::enqueue))
+      throw NotCovered{"a recursive checker gives its list no positions"};
   }
 
   Met proof(Subject& subject, const Case& c) const {
@@ -180,6 +207,7 @@ class ContentsProver {
     if (role_.operation == contents::Operation::find && !followed.value)
       followed.value = followed.key;
     const FollowedEntry entry(measures, followed, c.values);
+    refuse_lost_distinctions(measures, entry);
     const Measures bounded = with_bound(std::move(measures));
     FollowedCall call(bounded, entry, role_);
     const bool may_be_null = call.key && logic.is_reference(call.key->given);

@@ -89,6 +89,15 @@ std::vector<std::pair<std::string, Expr>> results_for_nothing(const FollowedCall
   return all;
 }
 
+constexpr const char* kChoiceOfAbsence = "an absent key gives";
+
+contents::Conventions as_nothing(const FollowedCall& call, std::string_view choice,
+                                 const std::string& nothing) {
+  const Expr& result = call.claims.result.value();
+  if (result.is_bool()) return {};
+  return {{fmt::format("{}, as {}", choice, result.is_int() ? "a number" : "an object"), nothing}};
+}
+
 class Menu {
  public:
   explicit Menu(const FollowedCall& call)
@@ -140,7 +149,7 @@ class Menu {
                              : logic_.negated(has_);
   }
   [[nodiscard]] Exception absent() const {
-    return {at_key(), logic_.negated(had_), named("if {} is absent"), "an absent key gives",
+    return {at_key(), logic_.negated(had_), named("if {} is absent"), kChoiceOfAbsence,
             role_.interface.empty()};
   }
   [[nodiscard]] Exception none(const Expr& holds) const {
@@ -200,10 +209,8 @@ class Menu {
       // The least key of nothing may be the greatest int, and the reverse.
       const bool is_extreme =
           is(e.scope, logic_.yes) && nothing != "null" && nothing != "-1" && nothing != "0";
-      if (!e.choice.empty() && !result_->is_bool() && !is_extreme)
-        all.back().conventions.emplace(
-            fmt::format("{}, as {}", e.choice, result_->is_int() ? "a number" : "an object"),
-            nothing);
+      if (!e.choice.empty() && !is_extreme)
+        all.back().conventions = as_nothing(call_, e.choice, nothing);
     }
     if (e.may_throw)
       all.push_back(
@@ -255,7 +262,7 @@ class Menu {
       results.append_range(flag("true", logic_.yes, logic_.yes));
       all = joined(effect, std::move(results));
     }
-    if (role_.copies == many || !m_.order) return all;
+    if (role_.copies == many || role_.operation != Operation::add || !m_.order) return all;
     const Expr is_new = entry_.may_repeat ? Expr(after_[0] == 1) : has_;
     Statement effect = plain("adds {} unless it is there, and changes no other entry",
                              only(at_key(), logic_.choose(had_, is_unchanged_, is_new)));
@@ -422,6 +429,12 @@ FollowedCall::FollowedCall(const Measures& measures, const FollowedEntry& follow
 
 bool suits_trees(const contents::Role& role) { return family_of(role.operation) != Family::none; }
 
+std::string_view prescribed_throw(const contents::Role& role) {
+  const Family family = family_of(role.operation);
+  const bool is_at_end = family == Family::take_end || family == Family::show_end;
+  return is_at_end && !role.interface.empty() ? "NoSuchElementException" : "";
+}
+
 Statements statements_of(const FollowedCall& call) { return Menu(call).all(); }
 
 Statements statements_for_null_key(const FollowedCall& call) {
@@ -433,15 +446,20 @@ Statements statements_for_null_key(const FollowedCall& call) {
   };
   Statements all{{words("throws and changes nothing"), {logic.no, logic.yes}}};
   if (!call.claims.result) {
+    if (contents::adds_entries(call.role.operation))
+      return all;  // its caller could not tell that the key is lost
     all.push_back({words("changes nothing"), {is_unchanged, logic.no}});
     all.push_back({words("changes nothing, and may throw"), {is_unchanged, logic.yes}});
     return all;
   }
   for (const auto& [nothing, is_nothing] : results_for_nothing(call)) {
     const Expr returns = logic.both(is_unchanged, is_nothing);
-    all.push_back({words("changes nothing and returns " + nothing), {returns, logic.no}});
+    const contents::Conventions as_absent = as_nothing(call, kChoiceOfAbsence, nothing);
     all.push_back(
-        {words("changes nothing, and throws or returns " + nothing), {returns, logic.yes}});
+        {words("changes nothing and returns " + nothing), {returns, logic.no}, as_absent});
+    all.push_back({words("changes nothing, and throws or returns " + nothing),
+                   {returns, logic.yes},
+                   as_absent});
   }
   return all;
 }

@@ -38,6 +38,9 @@ struct FollowedCall {
 /// The role has a meaning without positions.
 bool suits_trees(const contents::Role& role);
 
+/// Returns the only class that java.util lets the method throw, or nothing if there is no such rule.
+std::string_view prescribed_throw(const contents::Role& role);
+
 /// Returns what the role admits for a key that is not null, the most usual first.
 Statements statements_of(const FollowedCall& call);
 /// Returns the ways in which a call with a null key may leave all entries alone.

@@ -5,6 +5,7 @@
 #include <ranges>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <heapsum/calls/walks.hpp>
 #include <heapsum/drivers/sequence_driver.hpp>
@@ -126,6 +127,17 @@ report::Defect Culprits::defect_of(const BreakingCalls& found, std::size_t culpr
   d.label = report::Label::bug;
   d.label_reason = "calls reach it";
   return d;
+}
+
+void Culprits::refute_separation(const BreakingCalls& found,
+                                 std::span<CheckedMethod> checked) const {
+  const std::optional<std::size_t> last = index_of(found.last());
+  if (!last || settings_.accepted.sharing || found.crash || culprit_of(found, checked)) return;
+  if (verdict::Table& table = checked[*last].table; !may_share(table))
+    table.add(verdict::Premise{
+        .sentence = fmt::format("it breaks an object that shares a part, as in {}; check the whole "
+                                "class to see which method shares, or give --accept sharing",
+                                fmt::join(found.statements, "; "))});
 }
 
 void Culprits::add(const BreakingCalls& found, std::span<CheckedMethod> checked) const {

@@ -29,6 +29,10 @@ class Culprits {
   /// Adds nothing if the calls leave what the report assumes, or if the culprit is not checked.
   void add(const BreakingCalls& found, std::span<CheckedMethod> checked) const;
 
+  /// A selection trusts that its methods break no further object. If the last call does, its method is inconclusive, since any other
+  /// may have shared the part. Requires: all calls are added.
+  void refute_separation(const BreakingCalls& found, std::span<CheckedMethod> checked) const;
+
  private:
   [[nodiscard]] std::optional<std::size_t> culprit_of(const BreakingCalls& found,
                                                       std::span<CheckedMethod> checked) const;

@@ -104,11 +104,14 @@ void KeptByCalls::add_walks(std::span<CheckedMethod> checked) {
       return failure.defect.kept.refusal.empty() && !failure.defect.made_by.empty();
     });
   };
-  if (std::ranges::any_of(checked, is_explained) || !has_walks() || !pass::kLastWalks.runs())
-    return;
-  found_ = walk_with_checkers(list_, settings_, *searcher_.operator->(), WalkEffort::thorough);
-  explain(found_, *list_.project, searcher_->api(), budget());
-  for (const BreakingCalls& calls : found_) culprits_.add(calls, checked);
+  if (std::ranges::none_of(checked, is_explained) && has_walks() && pass::kLastWalks.runs()) {
+    auto later =
+        walk_with_checkers(list_, settings_, *searcher_.operator->(), WalkEffort::thorough);
+    explain(later, *list_.project, searcher_->api(), budget());
+    for (const BreakingCalls& calls : later) culprits_.add(calls, checked);
+    found_.append_range(later | std::views::as_rvalue);
+  }
+  for (const BreakingCalls& calls : found_) culprits_.refute_separation(calls, checked);
 }
 
 std::vector<std::string> KeptByCalls::add_states(std::span<CheckedMethod> checked) {

@@ -91,12 +91,13 @@ class Footprint::Reader final : ValueFlow {
 };
 
 Footprint::Footprint(const programs::Target& target, const syntax::Roles& of_target,
-                     ClassId checked, std::vector<syntax::MethodId> methods)
+                     ClassId checked, std::vector<syntax::MethodId> methods,
+                     const std::set<FieldOf>& held)
     : program(target.program), roles(of_target), of(checked), invariants(std::move(methods)) {
   Reads reads = Reader(target, *this).reads();
+  for (const FieldOf& f : held) add_held(f, reads);
   for (const auto& [site, f] : reads)
-    if (f == kElements || (roles.writers.contains(f) && roles.writers.at(f) != Writers::nobody))
-      changing_.insert(f);
+    if (can_change(f)) changing_.insert(f);
   const std::set<FieldOf> read(std::from_range, reads | std::views::values);
   std::erase_if(reads, [&](const auto& one) { return one.second.first == program.statics; });
   std::map<FieldOf, std::vector<Site>> sites;
@@ -120,6 +121,25 @@ Footprint::Footprint(const programs::Target& target, const syntax::Roles& of_tar
            });
   });
   for (const syntax::ExprId assertion : program.keeping.assertions) add_operands(assertion);
+}
+
+bool Footprint::can_change(const FieldOf& f) const {
+  return f == kElements || (roles.writers.contains(f) && roles.writers.at(f) != Writers::nobody);
+}
+
+void Footprint::add_held(const FieldOf& held, Reads& reads) {
+  const syntax::Type type = syntax::field(program, held).type.resolved;
+  const bool is_array =
+      type.kind == syntax::Type::Kind::object && syntax::is_array(program, type.of);
+  Reads more;
+  for (const auto& [site, f] : reads)
+    if (is_array && f == held)
+      more.emplace(Site{held, 0}, kElements);
+    else if (!is_array && !is_of_library(f) &&
+             (is_subclass(program, f.first, held.first) ||
+              is_subclass(program, held.first, f.first)))
+      more.emplace(site, held);
+  for (const auto& read : more) is_widened_ |= reads.insert(read).second && can_change(read.second);
 }
 
 bool Footprint::has_parts() const {
@@ -276,7 +296,8 @@ bool Footprint::is_sentinel(ClassId c) const {
                              [&](ClassId type) { return is_subclass(program, c, type); });
 }
 
-std::vector<Footprint> footprints_of(const programs::Target& target, const syntax::Roles& roles) {
+std::vector<Footprint> footprints_of(const programs::Target& target, const syntax::Roles& roles,
+                                     const std::set<FieldOf>& held) {
   const syntax::Program& program = target.program;
   std::map<ClassId, std::vector<syntax::MethodId>> by_class;
   for (const syntax::MethodId m : syntax::invariant_methods(program)) {
@@ -288,7 +309,7 @@ std::vector<Footprint> footprints_of(const programs::Target& target, const synta
   std::vector<Footprint> all;
   all.reserve(by_class.size());
   for (auto& [of, invariants] : by_class)
-    all.emplace_back(target, roles, of, std::move(invariants));
+    all.emplace_back(target, roles, of, std::move(invariants), held);
   return all;
 }
 

@@ -14,9 +14,10 @@ namespace heapsum::check {
 
 class Footprint {
  public:
-  /// The target and the roles must outlive it.
+  /// The target and the roles must outlive it. The invariants count as reading each field of `held` in their nodes, or its cells if
+  /// it holds an array.
   Footprint(const programs::Target& target, const syntax::Roles& of_target, syntax::ClassId checked,
-            std::vector<syntax::MethodId> methods);
+            std::vector<syntax::MethodId> methods, const std::set<syntax::FieldOf>& held);
 
   /// An object of which the entry asserts them: an operand, or the outer object that these fields lead to from it.
   struct Operand {
@@ -49,6 +50,9 @@ class Footprint {
     return of_one_static_.contains(f);
   }
 
+  /// Some field of `held` can change, and the invariants themselves do not read it.
+  [[nodiscard]] bool is_widened() const { return is_widened_; }
+
   // These take an exact class.
   [[nodiscard]] bool is_checked(syntax::ClassId c) const { return is_subclass(program, c, of); }
   [[nodiscard]] bool is_container(syntax::ClassId c) const;
@@ -78,6 +82,8 @@ class Footprint {
   [[nodiscard]] std::int8_t layers_of(const syntax::FieldOf& of_library) const;
   [[nodiscard]] bool matters(const syntax::FieldOf& f) const;
   [[nodiscard]] bool has_any(syntax::ClassId c, const std::set<syntax::ClassId>& declaring) const;
+  [[nodiscard]] bool can_change(const syntax::FieldOf& f) const;
+  void add_held(const syntax::FieldOf& held, Reads& reads);
   void add_changing(const Reads& reads);
   void add_open(const Reads& reads);
   bool add_compared(const std::set<syntax::FieldOf>& read);
@@ -86,9 +92,11 @@ class Footprint {
   std::map<syntax::FieldOf, Depths> depths_;
   std::set<syntax::FieldOf> changing_, of_sentinel_, of_one_static_;
   std::set<syntax::ClassId> unfixed_, open_;  // the user's classes that declare such a field
+  bool is_widened_ = false;
 };
 
 /// Returns one for each class that an invariant of --keeps is about.
-std::vector<Footprint> footprints_of(const programs::Target& target, const syntax::Roles& roles);
+std::vector<Footprint> footprints_of(const programs::Target& target, const syntax::Roles& roles,
+                                     const std::set<syntax::FieldOf>& held = {});
 
 }  // namespace heapsum::check

@@ -192,8 +192,27 @@ class Ownership::Search {
   std::uint64_t steps_ = 0;
 };
 
-Ownership::Ownership(const task::Task& task, bool is_selection)
-    : task_(task), is_selection_(is_selection) {}
+namespace {
+
+/// The program of one method need not know a field that another one writes.
+syntax::Roles with_writers(syntax::Roles roles, const std::set<syntax::FieldOf>& written) {
+  for (const syntax::FieldOf& f : written)
+    roles.writers.try_emplace(f, syntax::Roles::Writers::checked_code);
+  return roles;
+}
+
+}  // namespace
+
+Ownership::Ownership(const task::Task& task, bool is_selection,
+                     const std::set<syntax::FieldOf>& held)
+    : task_(task),
+      is_selection_(is_selection),
+      roles_(with_writers(source_->roles(), held)),
+      footprints_(footprints_of(task_.target, roles_, held)) {}
+
+bool Ownership::is_widened() const {
+  return std::ranges::any_of(footprints_, &Footprint::is_widened);
+}
 
 bool Ownership::has_parts() const {
   return std::ranges::any_of(footprints_, [](const Footprint& f) { return f.has_parts(); });
@@ -225,6 +244,7 @@ OwnershipVerdict Ownership::on_paths(Doubt doubt, const task::Limits& given,
   OwnershipVerdict all;
   const auto at = [&](ExprId e) { return report::shown(report::describe(*source_, e)); };
   const auto open = [&](const std::string& why, bool is_found) {
+    all.why = why;
     all.breaks_separation = is_found || accepted.sharing;
     all.premise =
         accepted.sharing

@@ -19,6 +19,7 @@ namespace heapsum::check {
 
 struct OwnershipVerdict {
   std::optional<verdict::Premise> premise{};  // unset: the rule holds of every input
+  std::string why{};                          // the premise without its advice
   bool breaks_separation = false;
   std::set<syntax::ExprId>
       deferred{};  // the bodies that a path needs, and that are not lowered yet
@@ -30,7 +31,12 @@ class Ownership {
  public:
   /// Requires: the program has invariants of --keeps. The task must outlive it.
   /// A selection leaves out the methods that might hand a stale part to a further object, so no write to one passes there.
-  explicit Ownership(const task::Task& task, bool is_selection = false);
+  /// `held` has the fields in which methods overwrite the entries of a container, which it then owns too.
+  explicit Ownership(const task::Task& task, bool is_selection = false,
+                     const std::set<syntax::FieldOf>& held = {});
+
+  /// The rule says more with `held` than without.
+  [[nodiscard]] bool is_widened() const;
 
   /// Some input may let two objects share a part, or let callers have an open one.
   [[nodiscard]] bool has_parts() const;
@@ -52,8 +58,8 @@ class Ownership {
   const task::Task& task_;
   const bool is_selection_;
   const std::shared_ptr<const report::FrontEnd> source_ = task_.target.front_end();
-  const syntax::Roles roles_ = source_->roles();
-  const std::vector<Footprint> footprints_ = footprints_of(task_.target, roles_);
+  const syntax::Roles roles_;
+  const std::vector<Footprint> footprints_;
 };
 
 /// Returns the same task under the lazy policy, in which each path has one shape of the input.

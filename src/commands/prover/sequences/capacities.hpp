@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// An insertion may refuse an element for lack of room only if the class treats that room as a limit: the constructor gives what was
+// asked for, and no method lowers or exceeds it. That is a convention, on which all methods must agree.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "layout.hpp"
+
+namespace heapsum::prover {
+
+enum class Limit : std::uint8_t { holds, gives_way };
+
+contents::Conventions as_limit(const Layout::Capacity& capacity, Limit limit);
+
+/// Adds the fields that no method writes, and that bound the length.
+void add_fixed_capacities(Container& c, Layout& layout);
+
+/// A constructor ends there, and has made the object.
+struct NewObject {
+  Term returns;
+  const Logs& heap;
+  Value object;
+  std::vector<Term> numbers;  // its arguments
+};
+
+/// A capacity is no limit if it is less than each number that the constructor has got. Without any, it must hold one element.
+contents::Conventions conventions_of(const NewObject& made, const Layout& layout, Container& c);
+
+}  // namespace heapsum::prover
