@@ -83,6 +83,17 @@ class Progress {
     return tests_.locals.contains(slot) && is_live_at_head(slot);
   }
 
+  /// Before the loop ends, the object is stored or passed on, so a test may reach it by another name.
+  bool escapes(const Point& allocation) {
+    return std::ranges::any_of(code_.flow(loop_.in).uses(static_cast<Def>(allocation.index)),
+                               [&](const Operand& use) {
+                                 const Opcode op = Point{loop_.in, use.at}.op();
+                                 return use.at <= *loop_.body.rbegin() && op != Opcode::areturn &&
+                                        (use.word > 0 || op == Opcode::putstatic ||
+                                         op == Opcode::invokestatic || op == Opcode::invokedynamic);
+                               });
+  }
+
   /// The receiver is an object that the method has allocated, and that no test uses.
   bool has_untested_receiver(const Point& call) {
     if (call.in.method != loop_.in.method || !classfile::is_call(call.op()) ||
@@ -90,7 +101,8 @@ class Progress {
       return false;
     return std::ranges::all_of(code_.operands(call).front().defs, [&](Def def) {
       return def >= 0 && call.def(def).op() == Opcode::new_ &&
-             !tests_.instructions.contains(static_cast<std::size_t>(def));
+             !tests_.instructions.contains(static_cast<std::size_t>(def)) &&
+             !escapes(call.def(def));
     });
   }
 

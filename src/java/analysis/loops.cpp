@@ -3,6 +3,7 @@
 #include <heapsum/analysis/loops.hpp>
 
 #include <algorithm>
+#include <cstdlib>
 #include <limits>
 #include <map>
 
@@ -43,21 +44,22 @@ class Counters {
 
   /// Takes an instruction of the loop.
   bool is_test_of_counter(const Point& jump) {
-    if (!is_within(jump.op(), Opcode::iflt, Opcode::ifle) &&
-        !is_within(jump.op(), Opcode::if_icmplt, Opcode::if_icmple))
-      return false;
+    if (!is_within(jump.op(), Opcode::ifeq, Opcode::if_icmple)) return false;
     const bool falls_out = !loop_.body.contains(jump.index + 1);
     const std::size_t target = jump.in.method->code->index_of(targets(jump.instruction()).front());
     if (falls_out != loop_.body.contains(target) || can_avoid(code_, loop_, {jump.index}))
       return false;
-    // The opcodes compare by <, >=, > and <=, in this order.
+    // The opcodes compare by ==, !=, <, >=, > and <=, in this order.
     const std::size_t relation =
-        offset(jump.op() < Opcode::if_icmplt ? Opcode::iflt : Opcode::if_icmplt, jump.op());
-    const bool jumps_if_less = relation == 0 || relation == 3;
-    const int direction = jumps_if_less == falls_out ? 1 : -1;
+        offset(jump.op() < Opcode::if_icmpeq ? Opcode::ifeq : Opcode::if_icmpeq, jump.op());
     const auto [left, right] = compared_by(jump);
-    return (moves(left, direction) && is_limit(right)) ||
-           (moves(right, -direction) && is_limit(left));
+    if (relation < 2)
+      return (relation == 1) == falls_out && visits_all_values(left) &&
+             (right.defs.empty() || integer_constant(loop_.in, right));
+    const bool jumps_if_less = relation == 2 || relation == 5;
+    const int direction = jumps_if_less == falls_out ? 1 : -1;
+    return (is_limit(right) && (moves(left, direction) || scales_counter(left))) ||
+           (is_limit(left) && (moves(right, -direction) || scales_counter(right)));
   }
 
  private:
@@ -66,13 +68,60 @@ class Counters {
     const std::vector<Word>& words = code_.operands(jump);
     if (words.size() == 2) return {words[0], words[1]};
     const Point before{jump.in, jump.index - 1};
-    if (before.op() == Opcode::lcmp && words[0].is(static_cast<Def>(before.index)))
-      return {code_.operands(before)[0], code_.operands(before)[2]};
+    if (is_within(before.op(), Opcode::lcmp, Opcode::dcmpg) &&
+        words[0].is(static_cast<Def>(before.index)))
+      return {code_.operands(before).front(), code_.operands(before).back()};
     return {words[0], {}};
   }
 
   [[nodiscard]] bool is_inside(Def def) const {
     return def == kUnknownDef || (def >= 0 && loop_.body.contains(static_cast<std::size_t>(def)));
+  }
+
+  /// The field is final, or the loop neither writes a field of its name nor calls anything.
+  bool reads_fixed_field(const Point& at) {
+    if (at.op() != Opcode::getfield && at.op() != Opcode::getstatic) return false;
+    const auto place = code_.hierarchy().field(at.field());
+    return place && (place->field->flags.is_final() ||
+                     std::ranges::none_of(points_of(loop_), [&](const Point& other) {
+                       const bool writes =
+                           other.op() == Opcode::putfield || other.op() == Opcode::putstatic;
+                       return writes ? other.field().name == at.field().name
+                                     : classfile::is_call(other.op());
+                     }));
+  }
+
+  /// Returns the instruction of the loop that computes the word, if there is only one.
+  [[nodiscard]] std::optional<Point> computed_by(const Word& word) const {
+    if (word.defs.size() != 1 || *word.defs.begin() < 0 || !is_inside(*word.defs.begin()))
+      return {};
+    return Point{loop_.in, static_cast<std::size_t>(*word.defs.begin())};
+  }
+
+  /// The word is a product or a quotient of counters and limits, as in `d * d <= n`. It passes its limit at some time that is not known.
+  bool scales_counter(const Word& word) {
+    const auto is_counter = [&](const Word& factor) {
+      const auto cast = computed_by(factor);
+      const Word& counter = cast && is_within(cast->op(), Opcode::i2l, Opcode::l2d)
+                                ? code_.operands(*cast).front()
+                                : factor;
+      return moves(counter, 1);
+    };
+    const auto at = computed_by(word);
+    if (!at || !is_within(at->op(), Opcode::imul, Opcode::ddiv)) return false;
+    const std::vector<Word>& factors = code_.operands(*at);
+    return is_counter(factors.back()) &&
+           (is_counter(factors.front()) || (at->op() >= Opcode::fdiv && is_limit(factors.front())));
+  }
+
+  /// The counter starts at a constant, and has one step of 1.
+  bool visits_all_values(const Word& counter) {
+    const auto step = computed_by(counter);
+    return step && step->op() == Opcode::iinc && std::abs(step_of(*step)) == 1 &&
+           moves(counter, static_cast<int>(step_of(*step))) &&
+           std::ranges::all_of(code_.operands(*step).front().defs, [&](Def def) {
+             return counter.is(def) || integer_constant(loop_.in, {.defs = {def}});
+           });
   }
 
   /// No counter gets beyond the end of its type.
@@ -86,6 +135,8 @@ class Counters {
     if (word.defs.size() != 1 || *word.defs.begin() < 0) return false;
     const Point at{loop_.in, static_cast<std::size_t>(*word.defs.begin())};
     const bool is_pure = at.op() == Opcode::arraylength ||
+                         is_within(at.op(), Opcode::iconst_m1, Opcode::ldc2_w) ||
+                         reads_fixed_field(at) ||
                          (is_within(at.op(), Opcode::iadd, Opcode::i2s) && at.op() != Opcode::iinc);
     // An operand that is computed before this instruction cannot depend on it, so the recursion ends.
     return is_pure && std::ranges::all_of(code_.operands(at), [&](const Word& operand) {

@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <ranges>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -102,53 +103,6 @@ std::optional<ScriptTokens> new_project_folder(ScriptTokens tokens) {
   return {};
 }
 
-class SettingsReader {
- public:
-  SettingsReader(fs::path script, Declared& into) : script_(std::move(script)), into_(into) {}
-
-  void read() {
-    for (const ScriptStatement& statement : statements_of_script(script_)) {
-      const auto call = std::ranges::find_if(statement.tokens, [](const ScriptToken& t) {
-        return t.kind == ScriptToken::Kind::name && is_one_of(t, {"include", "includeFlat"});
-      });
-      if (const auto value = new_project_folder(statement.tokens))
-        move_project(statement, *value);
-      else if (call != statement.tokens.end())
-        include(statement, {call, statement.tokens.end()});
-    }
-    into_.modules.append_range(projects_ | std::views::values);
-  }
-
- private:
-  /// The project of a computed name lies below the root, where each module is found anyway.
-  void include(const ScriptStatement& statement, ScriptTokens call) {
-    const bool is_flat = call.front().text == "includeFlat";
-    const bool is_computed = mentions(call, {"+"}) || !files_.evaluated(call.subspan(1)).is_whole;
-    if (is_computed && is_flat) into_.gaps.push_back(unresolved_setting(script_, statement));
-    for (const ScriptToken& name : is_computed ? ScriptTokens() : call)
-      if (name.kind == ScriptToken::Kind::string)
-        projects_.emplace(
-            folder_of_project(name.text),
-            (root_ / (is_flat ? ".." : "") / folder_of_project(name.text)).lexically_normal());
-  }
-
-  void move_project(const ScriptStatement& statement, ScriptTokens value) {
-    std::vector<ScriptToken> target = statement.context;
-    target.append_range(
-        ScriptTokens(statement.tokens).first(statement.tokens.size() - value.size()));
-    const auto name = std::ranges::find_last(target, ScriptToken::Kind::string, &ScriptToken::kind);
-    const auto [paths, is_whole] = files_.evaluated(value);
-    if (name.empty() || !is_whole || paths.size() != 1 || mentions(value, {"+"}))
-      return into_.gaps.push_back(unresolved_setting(script_, statement));
-    projects_.insert_or_assign(folder_of_project(name.front().text), paths.front());
-  }
-
-  const fs::path script_, root_ = script_.parent_path();
-  const FileExpressions files_{root_, root_};
-  Declared& into_;
-  std::map<std::string, fs::path> projects_{};
-};
-
 /// Returns the folders that the statement gives to the main source set, as an expression.
 std::optional<ScriptTokens> new_source_folders(const ScriptStatement& statement) {
   const auto at = std::ranges::find_if(statement.tokens, [](const ScriptToken& t) {
@@ -158,7 +112,11 @@ std::optional<ScriptTokens> new_source_folders(const ScriptStatement& statement)
   const auto is_about = [&](Words words) {
     return mentions(statement.context, words) || mentions(before, words);
   };
-  if (rest.size() < 2 || !is_about({"main"}) || is_about({"resources"})) return {};
+  const auto count = [&](std::string_view symbol) {
+    return std::ranges::count(before, symbol, &ScriptToken::text);
+  };
+  const bool is_only_read = count("(") > count(")") || count("=") > 0;
+  if (is_only_read || rest.size() < 2 || !is_about({"main"}) || is_about({"resources"})) return {};
   if (rest.size() > 3 && rest[1].text == "." && is_one_of(rest[2], {"add", "addAll"}))
     return rest.subspan(3);
   const bool is_set = rest[1].kind != ScriptToken::Kind::symbol ||
@@ -190,6 +148,104 @@ void add_source_folders(const fs::path& script, Statements which, const fs::path
   }
 }
 
+void add_source_folders(const fs::path& folder, const fs::path& root, Declared& into) {
+  for (const char* name : kBuildScripts) {
+    add_source_folders(folder / name, Statements::own, folder, root, into);
+    if (folder != root)
+      add_source_folders(root / name, Statements::for_other_projects, folder, root, into);
+  }
+}
+
+/// Returns the script that a statement `apply from: …` names.
+std::optional<ScriptTokens> applied_script(ScriptTokens tokens) {
+  const auto from = std::ranges::find(tokens, "from", &ScriptToken::text);
+  if (tokens.front().text != "apply" || from == tokens.end()) return {};
+  return ScriptTokens(from + 1, tokens.end());
+}
+
+class SettingsReader {
+ public:
+  SettingsReader(fs::path root, Declared& into) : root_(std::move(root)), into_(into) {}
+
+  void read(const fs::path& settings) && {
+    add_script(settings);
+    into_.modules.append_range(projects_ | std::views::values);
+  }
+
+ private:
+  void add_script(const fs::path& script) {
+    if (!scripts_.insert(script.lexically_normal()).second) return;
+    for (const ScriptStatement& statement : statements_of_script(script)) {
+      const auto call = std::ranges::find_if(statement.tokens, [](const ScriptToken& t) {
+        return t.kind == ScriptToken::Kind::name && is_one_of(t, {"include", "includeFlat"});
+      });
+      bool is_resolved = true;
+      if (const auto value = new_project_folder(statement.tokens))
+        is_resolved = move_project(statement, *value);
+      else if (const auto other = applied_script(statement.tokens))
+        is_resolved = apply(*other);
+      else if (call != statement.tokens.end())
+        is_resolved = include({call, statement.tokens.end()});
+      if (!is_resolved) into_.gaps.push_back(unresolved_setting(script, statement));
+    }
+  }
+
+  // These return whether the statement resolves.
+
+  bool apply(ScriptTokens value) {
+    const auto [paths, is_whole] = files_.evaluated(value);
+    std::error_code missing;
+    if (!is_whole || paths.size() != 1 || !fs::is_regular_file(paths.front(), missing))
+      return false;
+    add_script(paths.front());
+    return true;
+  }
+
+  bool include(ScriptTokens call) {
+    const bool is_flat = call.front().text == "includeFlat";
+    if (mentions(call, {"+"}) || !files_.evaluated(call.subspan(1)).is_whole) {
+      include_by_source_folders();
+      return !is_flat;
+    }
+    for (const ScriptToken& name : call)
+      if (name.kind == ScriptToken::Kind::string)
+        projects_.emplace(
+            folder_of_project(name.text),
+            (root_ / (is_flat ? ".." : "") / folder_of_project(name.text)).lexically_normal());
+    return true;
+  }
+
+  /// A computed name may mean any folder below the root. One with the usual layout is found anyway.
+  void include_by_source_folders() {
+    std::error_code unreadable;
+    const auto is_folder = [&](const fs::path& path) { return fs::is_directory(path, unreadable); };
+    for (const fs::path& folder : fs::directory_iterator(root_.empty() ? "." : root_, unreadable)) {
+      const fs::path project = (root_ / folder.filename()).lexically_normal();
+      Declared declared;
+      add_source_folders(project, root_, declared);
+      if (std::ranges::any_of(declared.source_folders, is_folder))
+        projects_.emplace(folder.filename(), project);
+    }
+  }
+
+  bool move_project(const ScriptStatement& statement, ScriptTokens value) {
+    std::vector<ScriptToken> target = statement.context;
+    target.append_range(
+        ScriptTokens(statement.tokens).first(statement.tokens.size() - value.size()));
+    const auto name = std::ranges::find_last(target, ScriptToken::Kind::string, &ScriptToken::kind);
+    const auto [paths, is_whole] = files_.evaluated(value);
+    if (name.empty() || !is_whole || paths.size() != 1 || mentions(value, {"+"})) return false;
+    projects_.insert_or_assign(folder_of_project(name.front().text), paths.front());
+    return true;
+  }
+
+  const fs::path root_;
+  const FileExpressions files_{root_, root_};
+  Declared& into_;
+  std::map<std::string, fs::path> projects_{};
+  std::set<fs::path> scripts_{};
+};
+
 }  // namespace
 
 bool has_gradle_file(const fs::path& folder) {
@@ -203,12 +259,8 @@ bool has_gradle_file(const fs::path& folder) {
 
 Declared declared_by_gradle(const fs::path& folder, const fs::path& root) {
   Declared all;
-  for (const char* name : kSettingsScripts) SettingsReader(folder / name, all).read();
-  for (const char* name : kBuildScripts) {
-    add_source_folders(folder / name, Statements::own, folder, root, all);
-    if (folder != root)
-      add_source_folders(root / name, Statements::for_other_projects, folder, root, all);
-  }
+  for (const char* name : kSettingsScripts) SettingsReader(folder, all).read(folder / name);
+  add_source_folders(folder, root, all);
   return all;
 }
 

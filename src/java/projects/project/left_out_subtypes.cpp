@@ -32,6 +32,21 @@ bool overrides_method_of(const syntax::Program& program, const syntax::Class& of
   });
 }
 
+/// Each class of the input passes some cast or `instanceof` of that type, which a further subtype need not.
+bool has_one_sided_test(const syntax::Program& program, const syntax::Class& of) {
+  const auto is_one_sided = [&](const auto* test) {
+    return test != nullptr && program[test->object].type.kind == syntax::Type::Kind::object &&
+           &program[program[test->object].type.of] == &of &&
+           !std::ranges::contains(of.is_a, test->of) &&
+           std::ranges::all_of(
+               of.concrete, [&](syntax::ClassId c) { return is_subclass(program, c, test->of); });
+  };
+  return std::ranges::any_of(program.exprs, [&](const syntax::Expr& e) {
+    return is_one_sided(std::get_if<syntax::Cast>(&e.node)) ||
+           is_one_sided(std::get_if<syntax::InstanceOf>(&e.node));
+  });
+}
+
 }  // namespace
 
 LeftOutSubtypes::LeftOutSubtypes(classfile::ClassPath& classes,
@@ -39,6 +54,7 @@ LeftOutSubtypes::LeftOutSubtypes(classfile::ClassPath& classes,
   for (const std::string& name : names) {
     const auto found = classes.find(name);
     if (!found || found.value() == nullptr) continue;
+    by_name_.emplace(name, found.value());
     std::vector<std::string_view> supertypes = found.value()->interfaces;
     supertypes.push_back(found.value()->super_name.value_or(""));
     for (const std::string_view super : supertypes)
@@ -46,14 +62,27 @@ LeftOutSubtypes::LeftOutSubtypes(classfile::ClassPath& classes,
   }
 }
 
+const classfile::ClassFile* LeftOutSubtypes::superclass_of(const classfile::ClassFile& c) const {
+  const auto found = by_name_.find(c.super_name.value_or(""));
+  return found == by_name_.end() ? nullptr : found->second;
+}
+
 std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
                                                  const std::vector<std::string>& offered) const {
   const lower::JavaNames& names = *java_of(target);
-  std::set<std::string_view> seen(std::from_range, names.classes | std::views::values);
+  const std::set<std::string_view> lowered(std::from_range, names.classes | std::views::values);
   std::vector<std::string> all;
   for (const syntax::Class* input : input_types(target.program, names)) {
     const auto name = names.classes.find(input->name);
     if (name == names.classes.end()) continue;
+    const bool is_tested = has_one_sided_test(target.program, *input);
+    // A subtype may inherit a method from a class that is unrelated to the input.
+    const auto differs = [&](const classfile::ClassFile* c) {
+      for (; c != nullptr && !lowered.contains(c->name); c = superclass_of(*c))
+        if (is_tested || overrides_method_of(target.program, *input, *c)) return true;
+      return false;
+    };
+    std::set<std::string_view> seen = lowered;
     std::set<std::string> overriding;
     for (std::vector<std::string_view> pending{name->second}; !pending.empty();) {
       const auto [begin, end] = by_supertype_.equal_range(pending.back());
@@ -61,8 +90,7 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
       for (const auto* subtype : std::ranges::subrange(begin, end) | std::views::values) {
         if (!seen.insert(subtype->name).second) continue;
         pending.push_back(subtype->name);
-        if (!std::ranges::contains(offered, subtype->name) &&
-            overrides_method_of(target.program, *input, *subtype))
+        if (!std::ranges::contains(offered, subtype->name) && differs(subtype))
           overriding.insert(classfile::java_name(subtype->name));
       }
     }
