@@ -94,6 +94,8 @@ struct Premise {
   std::string sentence{};
   bool is_of_depth = false;     // it concerns only a full stack, and not the invariant
   bool is_of_contents = false;  // it concerns neither the invariant nor failures
+  bool is_of_inputs =
+      false;  // callers may have other inputs than the checked ones, so it concerns both
 
   /// It was searched within bounds, and the search has left nothing else open.
   static Premise within_bounds(const std::string& why) {

@@ -25,7 +25,8 @@ using Words = std::vector<std::string>;
 
 const std::string kFirst = "d20668d8", kSecond = "52aa4308", kThird = "bea84b5e",
                   kFourth = "eb4ef6c3", kFifth = "583b551d", kSixth = "2973d9c8",
-                  kSeventh = "dcd17ed5", kEighth = "3cb7718c", kNinth = "491a164e";
+                  kSeventh = "dcd17ed5", kEighth = "3cb7718c", kNinth = "491a164e",
+                  kTenth = "731816f2";
 
 std::filesystem::path release(const std::string& commit = kFirst) {
   return root() / "proofs-tests/cli/compatibility" / commit;
@@ -180,6 +181,7 @@ TEST(Compatibility, StoredCommandsGiveTheirExitCodesKeysAndColumns) {
   EXPECT_EQ(try_each(kSeventh, "commands.json", Language::javalite), 8U);
   EXPECT_EQ(try_each(kEighth, "commands.json", Language::javalite), 5U);
   EXPECT_EQ(try_each(kNinth, "commands.json", Language::javalite), 5U);
+  EXPECT_EQ(try_each(kTenth, "commands.json", Language::javalite), 5U);
 }
 
 TEST(Compatibility, StoredCommandsOnJavaDoToo) {
@@ -227,8 +229,13 @@ TEST(Compatibility, StoredBaselinesOfKeptInvariantsExcuseOnlyTheirMethod) {
   EXPECT_EQ(try_each(kNinth, "commands.json", Language::java), 10U);
 }
 
+TEST(Compatibility, StoredReportsOfProofsForEverySizeKeepTheirKeys) {
+  HS_NEEDS_JDK();
+  EXPECT_EQ(try_each(kTenth, "commands.json", Language::java), 11U);
+}
+
 TEST(Compatibility, StoredCertificatesAndNewOnesPassTheSameCheck) {
-  for (const std::string& commit : {kSeventh, kEighth, kNinth}) {
+  for (const std::string& commit : {kSeventh, kEighth, kNinth, kTenth}) {
     const ScratchFolder out;
     const ToolRun written =
         in_files(commit, out,
@@ -304,6 +311,11 @@ TEST(Compatibility, StoredReportsOfLaterCommandsAreValidToo) {
                         {"check.schema.json", {"check", "check-built", "check-excused"}},
                         {"equiv.schema.json", {"equiv-built-different"}},
                         {"scan.schema.json", {"scan"}}});
+  expect_valid(kTenth,
+               {{"findings.schema.json", {"run"}},
+                {"check.schema.json", {"check", "check-built", "check-excused", "check-kept"}},
+                {"equiv.schema.json", {"equiv-built-different"}},
+                {"scan.schema.json", {"scan"}}});
 }
 
 TEST(Compatibility, SchemasAllowFurtherKeysAndOurTestsDoNot) {

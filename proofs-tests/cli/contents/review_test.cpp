@@ -58,7 +58,8 @@ INSTANTIATE_TEST_SUITE_P(Classes, AimedFaults,
                                            "Hoop", "Turns", "Items", "Agenda", "Anchored", "Beads",
                                            "Chores", "Crates", "Deadlines", "Lobby", "Marks",
                                            "Notes", "Samples", "Scores", "Series", "Settlements",
-                                           "Slots", "Tags", "Trail"),
+                                           "Slots", "Tags", "Trail", "Aliases", "Letters",
+                                           "Parcels", "Row", "TaskQueue", "Waiting"),
                          [](const auto& of) { return of.param; });
 
 }  // namespace

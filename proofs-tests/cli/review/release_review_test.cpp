@@ -68,7 +68,11 @@ INSTANTIATE_TEST_SUITE_P(
         "given_access", "given_arguments", "given_ordinary", "given_owners", "given_statics",
         "frames_contents", "frames_factories", "frames_globals", "frames_names", "unchecked_empty",
         "unchecked_layouts", "unchecked_limits", "unchecked_loops", "unchecked_neighbours",
-        "unchecked_sites", "unchecked_snapshots", "unchecked_walks"),
+        "unchecked_sites", "unchecked_snapshots", "unchecked_walks", "kept_arrays", "kept_calls",
+        "kept_checkers", "kept_depth", "kept_javalite", "kept_leaks", "kept_lists", "kept_owners",
+        "kept_parts", "kept_refusals", "kept_trees", "plain_built", "plain_engine", "plain_jars",
+        "plain_layouts", "plain_loops", "plain_models", "plain_neighbours", "plain_projects",
+        "plain_scans", "plain_versions"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

@@ -50,10 +50,11 @@ report::Extents extents_of(const Table& table, const Assessment& found) {
   const report::Extent searched = searched_extent(table, found), proved{Held::every_size};
   report::Extents all{found.proves_invariants ? proved : searched,
                       found.proves_failures ? proved : searched};
-  for (const Premise& premise : table.premises())
-    if (!premise.is_of_contents)
-      lower_to(held_under(coverage_of(premise.gate)),
-               premise.is_of_depth ? all.failures : all.invariant);
+  for (const Premise& premise : table.premises()) {
+    const Held most = held_under(coverage_of(premise.gate));
+    if (premise.is_of_depth || premise.is_of_inputs) lower_to(most, all.failures);
+    if (!premise.is_of_depth && !premise.is_of_contents) lower_to(most, all.invariant);
+  }
   for (const Confirmed& failure : table.confirmed()) {
     if (is_of_contents(failure)) continue;
     const report::Defect& d = failure.defect;

@@ -107,6 +107,18 @@ class RoleFinder {
                                [&](syntax::ClassId above) { return java_name(above) == name; });
   }
 
+  /// The user's code writes a field of such an object after its construction.
+  [[nodiscard]] bool has_written_field(syntax::ClassId of) const {
+    const JavaNames::ForKeeps& known = names_.for_keeps;
+    return std::ranges::any_of(program_[of].is_a, [&](syntax::ClassId above) {
+      return !is_of_jdk(java_name(above)) &&
+             std::ranges::any_of(program_[above].fields, [&](const syntax::Field& f) {
+               const std::pair key(program_[above].name, f.name);
+               return known.written.contains(key) || known.mutated_elsewhere.contains(key);
+             });
+    });
+  }
+
   void add_kind_of_class(syntax::ClassId of, std::string_view name) {
     using enum ClassOrigin::Role;
     const ClassOrigin::Role role = origin_of(program_, names_, of).role;
@@ -114,7 +126,7 @@ class RoleFinder {
     const bool is_output =
         analysis::is_in(name, "java/", "io/PrintStream io/PrintWriter util/logging/Logger");
     if (is_output || analysis::is_value_class(name) || models::is_lawful(name) || role == results ||
-        is_below(of, "java/lang/Enum"))
+        (is_below(of, "java/lang/Enum") && !has_written_field(of)))
       roles_.values.insert(of);
     else if (role == stub)
       roles_.unknown.insert(of);

@@ -205,6 +205,10 @@ class Confirmer {
     d.kept.is_emptiness_open = refusal.is_emptiness_open;
     d.kept.other_input = refusal.other_input;
     all_.deferred.merge(refusal.deferred);
+    if (refusal.reason.empty() && task_.budget().is_expired()) {
+      all_.is_late = true;
+      d.unconfirmed = "no time was left to tell whether the throw refuses an empty structure";
+    }
     if (refusal.is_shared) shared_refusals_.insert(site);
   }
 

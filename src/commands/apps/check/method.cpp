@@ -146,8 +146,10 @@ class MethodRun {
   /// The path fails on objects that share a part, which the rule of ownership lets no method make.
   bool needs_sharing(const Config& ended) {
     const OutcomeKind kind = ended.outcome().kind;
-    if (!beyond_.assumes_separation || task_.input || !syntax::keeps_invariants(program_) ||
-        !semantics::is_error(kind) || kind == OutcomeKind::exception)
+    const bool fails =
+        (semantics::is_error(kind) && kind != OutcomeKind::exception) ||
+        (kind == OutcomeKind::cut && ended.outcome().bound == semantics::Bound::asserted_work);
+    if (!beyond_.assumes_separation || task_.input || !syntax::keeps_invariants(program_) || !fails)
       return false;
     if (!ownership_) ownership_.emplace(task_);
     const auto input = ownership_->has_parts() ? desk_.input_of(ended) : std::nullopt;

@@ -2,12 +2,25 @@
 #include "capacities.hpp"
 
 #include <algorithm>
+#include <array>
+
+#include <boost/algorithm/string/predicate.hpp>
 
 namespace heapsum::prover {
 
+namespace {
+
+bool names_capacity(const std::string& parameter) {
+  return std::ranges::any_of(
+      std::array{"cap", "limit", "max", "size", "length"},
+      [&](const char* word) { return boost::algorithm::icontains(parameter, word); });
+}
+
+}  // namespace
+
 contents::Conventions as_limit(const Layout::Capacity& capacity, Limit limit) {
   return {{capacity.name + " is",
-           limit == Limit::holds ? "a limit" : "too small or too variable for a limit"}};
+           limit == Limit::holds ? "a limit" : "not a limit that stays as it was asked for"}};
 }
 
 void add_fixed_capacities(Container& c, Layout& layout) {
@@ -20,14 +33,20 @@ void add_fixed_capacities(Container& c, Layout& layout) {
 
 contents::Conventions conventions_of(const NewObject& made, const Layout& layout, Container& c) {
   Terms& t = c.t;
-  const std::vector<Term> asked = made.numbers.empty() ? std::vector{t.number(1)} : made.numbers;
+  auto asked = made.numbers;
+  if (asked.size() > 1)
+    std::erase_if(asked, [](const auto& number) { return !names_capacity(number.first); });
+  const auto is_as_asked = [&](Term most) {
+    if (made.numbers.empty()) return c.refutes(t.both(made.returns, t.at_most(most, kZero)));
+    if (asked.size() != 1) return false;
+    const Term n = asked[0].second;
+    const Term is_usual =
+        t.both(made.returns, t.between(t.number(1), n, t.number(Wide{1} << kBitsOfElements)));
+    return !c.refutes(is_usual) && c.refutes(t.both(is_usual, t.no(t.equal(most, n))));
+  };
   contents::Conventions all;
   for (const Layout::Capacity& capacity : layout.capacities)
-    if (std::ranges::none_of(asked, [&](Term n) {
-          const Term is_small = t.at_most(n, t.number(Wide{1} << kBitsOfElements));
-          return c.refutes(t.both(t.both(made.returns, is_small),
-                                  t.less(capacity.most(made.heap, made.object), n)));
-        }))
+    if (!is_as_asked(capacity.most(made.heap, made.object)))
       all.insert_range(as_limit(capacity, Limit::gives_way));
   return all;
 }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // An insertion may refuse an element for lack of room only if the class treats that room as a limit: the constructor gives what was
-// asked for, and no method lowers or exceeds it. That is a convention, on which all methods must agree.
+// asked for, and no method changes or exceeds it. That is a convention, on which all methods must agree.
 #pragma once
 
 #include <cstdint>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "layout.hpp"
@@ -22,10 +24,11 @@ struct NewObject {
   Term returns;
   const Logs& heap;
   Value object;
-  std::vector<Term> numbers;  // its arguments
+  std::vector<std::pair<std::string, Term>> numbers;  // its arguments, with their names
 };
 
-/// A capacity is no limit if it is less than each number that the constructor has got. Without any, it must hold one element.
+/// A limit is the number that the constructor has got. Of several numbers, that is the one whose name says so. Without any, the limit
+/// must admit an element.
 contents::Conventions conventions_of(const NewObject& made, const Layout& layout, Container& c);
 
 }  // namespace heapsum::prover

@@ -142,7 +142,8 @@ class SequenceProver {
     NewObject object{ends->returns, ends->heap, made, {}};
     for (const auto& [i, p] : std::views::enumerate(program_[program_.entry].parameters))
       if (is_whole_number(p.type.resolved))
-        object.numbers.push_back(p_.operands.at(static_cast<std::size_t>(i) + 1).term);
+        object.numbers.emplace_back(task_.method.name_of_variable(p.name),
+                                    p_.operands.at(static_cast<std::size_t>(i) + 1).term);
     for (const Layout& layout : layouts)
       if (std::ranges::any_of(
               layout.mismatches(layout, ends->heap, made, {Edit::Kind::clear}),

@@ -45,7 +45,7 @@ class StatementProof {
     if (is_refuted(exits_.returns)) return open(4, "it refuses every call");
     conventions_.insert_range(result->conventions);
     for (const Layout::Capacity& capacity : layout_.capacities)
-      if (!is_refuted(t_.both(exits_.returns, breaks(capacity))))
+      if (gives_way(capacity))
         for (const auto& [choice, made] : as_limit(capacity, Limit::gives_way))
           if (conventions_.emplace(choice, made).first->second != made)
             return open(4, "it refuses an element for lack of room, but may also change that room");
@@ -63,11 +63,19 @@ class StatementProof {
   /// The formula is false on each input that no case has taken.
   bool is_refuted(Term formula) { return c_.refutes(t_.both(rest_, formula)); }
 
-  /// A limit is neither lowered nor exceeded.
-  [[nodiscard]] Term breaks(const Layout::Capacity& capacity) const {
+  /// A limit stays the same at each exit, also of a refusal, and is not exceeded.
+  bool gives_way(const Layout::Capacity& capacity) {
     const Term before = capacity.most({}, c_.object);
-    return t_.either(t_.less(capacity.most(exits_.heap, c_.object), before),
-                     t_.less(before, s_.edit.length_after(t_, layout_.length)));
+    const auto may_change = [&](Term when, const Logs& heap) {
+      return !c_.always(t_.implies(when, t_.equal(capacity.most(heap, c_.object), before)));
+    };
+    return may_change(exits_.returns, exits_.heap) ||
+           std::ranges::any_of(exits_.throws,
+                               [&](const MethodExits::Throw& thrown) {
+                                 return may_change(thrown.when, thrown.heap);
+                               }) ||
+           !is_refuted(
+               t_.both(exits_.returns, t_.less(before, s_.edit.length_after(t_, layout_.length))));
   }
 
   bool has_edit(Term when, const Logs& heap, const Edit& edit) {

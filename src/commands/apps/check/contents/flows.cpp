@@ -2,7 +2,6 @@
 #include "flows.hpp"
 
 #include <algorithm>
-#include <ranges>
 #include <utility>
 
 #include <heapsum/classfile/descriptor.hpp>
@@ -10,8 +9,6 @@
 #include <heapsum/syntax/children.hpp>
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/syntax/roles.hpp>
-
-#include "java/assertions.hpp"
 
 namespace heapsum::check {
 
@@ -57,9 +54,13 @@ class SourceTracker {
       local(start, syntax::LocalSlot(i + 1)).insert({DataSource::Kind::parameter, i});
     local(start, syntax::LocalSlot(0U)).insert({other});
     methods_ = {start};
-    do follow_methods();
-    while (std::exchange(has_grown_, false));
-    flows_.stored_by_assertions = stored_by_assertions();
+    do {
+      // A call adds its targets to the list.
+      for (std::size_t next = 0; next < methods_.size();) {
+        const syntax::MethodId m = methods_[next++];
+        add(results_[m], sources(program_[m].body, m));
+      }
+    } while (std::exchange(has_grown_, false));
     flows_.result = results_[start];
     const syntax::CallGraph graph(program_);
     for (const syntax::MethodId m : syntax::invariant_methods(program_))
@@ -70,24 +71,6 @@ class SourceTracker {
 
  private:
   using enum DataSource::Kind;
-
-  /// A call adds its targets to the list.
-  void follow_methods() {
-    for (std::size_t next = 0; next < methods_.size();) {
-      const syntax::MethodId m = methods_[next++];
-      add(results_[m], sources(program_[m].body, m));
-    }
-  }
-
-  /// Requires: the sources of all variables are complete.
-  [[nodiscard]] std::set<DataField> stored_by_assertions() const {
-    SourceTracker alone = *this;
-    alone.flows_ = {};
-    alone.methods_ = {};
-    for (const auto& [block, in] : conditions_) alone.sources(block, in);
-    alone.follow_methods();
-    return {std::from_range, alone.flows_.stored_in_old | std::views::keys};
-  }
 
   DataSources& local(syntax::MethodId m, syntax::LocalSlot slot) { return locals_[{m, slot}]; }
 
@@ -112,18 +95,11 @@ class SourceTracker {
 
   void store(const DataField& f, const DataSources& holders, const DataSources& value) {
     flows_.stored[f].insert_range(value);
-    flows_.holders[f].insert_range(holders);
     if (holders != DataSources{{allocation}}) flows_.stored_in_old[f].insert_range(value);
   }
 
-  [[nodiscard]] bool has_state(syntax::ClassId c) const {
-    return roles_.library.contains(c) && !roles_.values.contains(c) &&
-           !roles_.element_types.contains(c) && c != program_.object;
-  }
-
   /// A method of a library passes its operands on, unless it compares two objects or returns an array. So its callers do not mix their values.
-  DataSources of_call(const syntax::Invoke& call, const std::vector<DataSources>& operands,
-                      bool is_in_user_code) {
+  DataSources of_call(const syntax::Invoke& call, const std::vector<DataSources>& operands) {
     const syntax::Method& declared = program_[call.target];
     DataSources result;
     for (const syntax::MethodId m : syntax::targets_of(program_, call)) {
@@ -133,9 +109,6 @@ class SourceTracker {
       result.insert_range(results_[m]);
     }
     if (!declared.is_library && !roles_.passing.contains(call.target)) return result;
-    if (!call.of_class && is_in_user_code && has_state(program_[call.object].type.of) &&
-        !operands[0].contains({allocation}))
-      flows_.holders[{}].insert_range(operands[0]);
     if (const syntax::Type type = declared.result.resolved;
         type.kind == syntax::Type::Kind::object && syntax::is_array(program_, type.of) &&
         !roles_.passing.contains(call.target))
@@ -158,15 +131,13 @@ class SourceTracker {
     if (std::holds_alternative<Throw>(node) || roles_.starts.contains(e) || is_kept(program_, e) ||
         std::ranges::contains(program_.assumptions, e))
       return {};
-    if (assertions_.is_condition(e)) conditions_.emplace(e, in);
     if (const auto* let = std::get_if<Let>(&node)) {
       add(local(in, let->slot), sources(let->value, in));
       return sources(let->body, in);
     }
     std::vector<DataSources> parts;
     for (const ExprId part : children(node)) parts.push_back(sources(part, in));
-    if (const auto* call = std::get_if<Invoke>(&node))
-      return of_call(*call, parts, !program_[in].is_library);
+    if (const auto* call = std::get_if<Invoke>(&node)) return of_call(*call, parts);
     if (const auto* variable = std::get_if<Variable>(&node)) return local(in, variable->slot);
     if (const auto* assign = std::get_if<Assign>(&node))
       return add(local(in, assign->slot), parts[0]);
@@ -192,8 +163,6 @@ class SourceTracker {
     DataSources all;
     if (is.operator()<Null>()) return {{null}};
     if (is.operator()<Boolean, Integer, Decimal, Text>()) return {{constant}};
-    if (const auto* made = std::get_if<New>(&node))
-      flows_.allocated.insert(family_of_class(target_, made->of));
     if (is.operator()<NewArray>()) flows_.lengths.insert_range(parts[0]);
     if (is.operator()<New, NewArray>()) return {{allocation}};
     if (is.operator()<Equal, Compare>()) {
@@ -218,8 +187,6 @@ class SourceTracker {
   std::vector<syntax::MethodId> methods_;
   std::map<std::pair<syntax::MethodId, syntax::LocalSlot>, DataSources> locals_;
   std::map<syntax::MethodId, DataSources> results_;
-  const Assertions assertions_{program_};
-  std::map<syntax::ExprId, syntax::MethodId> conditions_;
   DataFlows flows_;
   bool has_grown_ = false;
 };

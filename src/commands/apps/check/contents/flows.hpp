@@ -46,12 +46,7 @@ using DataSources = std::set<DataSource>;
 struct DataFlows {
   std::map<DataField, DataSources> stored{};
   std::map<DataField, DataSources> stored_in_old{};  // in objects that the call may not have made
-  std::set<DataField>
-      stored_by_assertions{};  // in such objects, by the condition of a Java `assert`
   std::map<DataSource, DataSources> compared{};
-  /// By field, the objects that the call writes it in. A call on an object of a library that has a state counts, with an empty field.
-  std::map<DataField, DataSources> holders{};
-  std::set<std::string> allocated{};  // families
   DataSources result{};
   DataSources lengths{};  // of new arrays
   bool may_throw = false;

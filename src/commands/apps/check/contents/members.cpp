@@ -15,6 +15,9 @@
 #include <heapsum/syntax/keeping.hpp>
 #include <heapsum/syntax/reach.hpp>
 
+#include "assertion_use.hpp"
+#include "states/walk_text.hpp"
+
 namespace heapsum::check {
 
 namespace {
@@ -85,6 +88,20 @@ std::map<std::string, const classfile::Method*> callable_methods(const programs:
   return all;
 }
 
+bool takes_element(const contents::Role& role) { return role.parameters.contains('E'); }
+
+void mark_assertions(const programs::Project& project, const std::string& owner,
+                     std::vector<ClassMember>& members) {
+  callers::Api api(project.class_path(), project.classes(), callers::Access::package);
+  const auto checkers = invariants_of_type(api, project.wanted().assumed, owner);
+  for (ClassMember& member : members) {
+    const std::size_t bracket = member.method.find('(');
+    if (const auto place = api.hierarchy().method(owner, member.method.substr(0, bracket),
+                                                  member.method.substr(bracket)))
+      member.depends_on_assertions = depends_on_assertions(api.calls(), *place, checkers);
+  }
+}
+
 std::vector<ClassMember> members_of_java(const programs::Project& project, const std::string& owner,
                                          const Budget& budget) {
   classfile::Hierarchy hierarchy(project.class_path(), analysis::no_built_in);
@@ -105,6 +122,8 @@ std::vector<ClassMember> members_of_java(const programs::Project& project, const
          }});
     all.back().may_take_elements = !std::ranges::all_of(m->type->parameters, is_type_of_setting);
   }
+  if (std::ranges::any_of(roles_of(shape) | std::views::join, takes_element))
+    mark_assertions(project, owner, all);
   const programs::Selection selection(project.wanted());
   for (auto [member, roles, method] : std::views::zip(all, roles_of(shape), shape.methods)) {
     member.roles = roles;
@@ -174,8 +193,7 @@ std::vector<ClassMember> members_of_javalite(const programs::TargetList& list,
 
 bool has_container_roles(const std::vector<ClassMember>& members) {
   return std::ranges::any_of(members, [](const ClassMember& member) {
-    return std::ranges::any_of(
-        member.roles, [](const contents::Role& role) { return role.parameters.contains('E'); });
+    return std::ranges::any_of(member.roles, takes_element);
   });
 }
 

@@ -28,7 +28,8 @@ struct ClassMember {
   std::optional<DataFlows> flows{};  // unset: they are not known
   std::size_t parameters = 0;
   bool may_take_elements = false;  // a parameter has no type that a setting has
-  bool is_excluded = false;        // by --exclude
+  bool depends_on_assertions = false;
+  bool is_excluded = false;  // by --exclude
 };
 
 /// A class is no container unless some method takes or gives an element.

@@ -126,21 +126,36 @@ class RoleMatcher {
 
  private:
   [[nodiscard]] bool has(Operation operation) const {
-    return std::ranges::any_of(drivers::meanings_of_both(), [&](const drivers::Meaning& row) {
+    const auto is_there = [&](const drivers::Meaning& row) {
       return row.operation == operation &&
              std::ranges::any_of(shape_.methods,
                                  [&](const MethodShape& m) { return fits(row, m); });
-    });
+    };
+    return std::ranges::any_of(drivers::meanings_of_both(), is_there) ||
+           std::ranges::any_of(drivers::meanings_of_list_or_set(), is_there);
   }
 
-  /// The way in which a class takes its elements settles a name that leaves the end open.
+  /// The name of the class, or its only way to take an element, settles a name that leaves the end open.
   [[nodiscard]] Operation beside_others(Operation operation) const {
     using enum Operation;
-    if (operation == push && std::ranges::contains(shape_.methods, "dequeue", &MethodShape::name))
-      return enqueue;
-    if ((operation != peek && operation != top) || has(remove_min) == has(remove_max))
-      return operation;
-    return has(remove_min) ? min : max;
+    const bool is_queue = has_word(shape_.name, "queue") ||
+                          std::ranges::contains(shape_.methods, "dequeue", &MethodShape::name);
+    if (is_queue && operation == push) return enqueue;
+    if (is_queue && (operation == poll || operation == pop)) return dequeue;
+    if (has_word(shape_.name, "stack") && operation == add) return push;
+    constexpr auto kTakenAndShown =
+        std::to_array<std::pair<Operation, Operation>>({{remove_min, min},
+                                                        {remove_max, max},
+                                                        {remove_first, get_first},
+                                                        {remove_last, get_last},
+                                                        {poll, none},
+                                                        {pop, none},
+                                                        {dequeue, none}});
+    auto taken =
+        kTakenAndShown | std::views::filter([&](const auto& one) { return has(one.first); });
+    const bool is_settled = (operation == peek || operation == top) &&
+                            std::ranges::distance(taken) == 1 && taken.front().second != none;
+    return is_settled ? taken.front().second : operation;
   }
 
   [[nodiscard]] contents::Role::Copies copies() const {
@@ -195,15 +210,31 @@ std::vector<std::vector<contents::Role>> roles_of(const ClassShape& shape) {
 
 std::vector<contents::Role> roles_by_names(const std::vector<contents::Role>& roles,
                                            const std::vector<std::string>& parameters) {
-  const auto fits = [](char letter, const std::string& name) {
-    if (has_word(name, "index idx position pos")) return letter == 'I';
-    return letter != 'I' || !has_word(name, "value val item element elem key data");
+  constexpr std::string_view kIndex = "index idx position pos",
+                             kMaybeIndex = "index idx position pos i n nth at where offset",
+                             kValue = "value val item element elem data";
+  const auto names = [&](const contents::Role& role, char letter, std::string_view words) {
+    const std::size_t at = role.parameters.find(letter);
+    return at < parameters.size() && has_word(parameters[at], words);
   };
-  std::vector<contents::Role> fitting(
-      std::from_range, roles | std::views::filter([&](const contents::Role& role) {
-                         return std::ranges::equal(role.parameters, parameters, fits);
-                       }));
-  return fitting.empty() ? roles : fitting;
+  const auto is_contradicted = [&](const contents::Role& role) {
+    if (!role.interface.empty()) return false;
+    if (role.parameters == "EV") return names(role, 'E', kValue) && names(role, 'V', "key");
+    const bool may_mean_index = role.parameters.size() > 1 || role.operation == Operation::remove;
+    return names(role, 'I', kValue) || (may_mean_index && names(role, 'E', kIndex));
+  };
+  std::vector<contents::Role> all = roles;
+  std::erase_if(all, is_contradicted);
+  if (!std::ranges::any_of(
+          all, [&](const contents::Role& role) { return role.parameters != all[0].parameters; }))
+    return all;
+  auto chosen = std::ranges::find_if(
+      all, [&](const contents::Role& role) { return names(role, 'I', kMaybeIndex); });
+  if (chosen == all.end())
+    chosen = std::ranges::find_if(all, [](const contents::Role& role) {
+      return role.parameters == "IE" || role.parameters == "E";
+    });
+  return chosen == all.end() ? all : std::vector{*chosen};
 }
 
 std::vector<std::string> interfaces_with_roles() {

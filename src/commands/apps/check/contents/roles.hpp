@@ -32,7 +32,8 @@ struct ClassShape {
 /// Returns the roles of each method. There are several if an int may be an index or an element.
 std::vector<std::vector<contents::Role>> roles_of(const ClassShape& shape);
 
-/// Returns the roles that fit the names of the parameters, where such a name says "index" or "element". If none fits, it returns all.
+/// Returns the roles that the names of the parameters admit. An int is an index rather than an element only if its name or its place
+/// before the element says so.
 std::vector<contents::Role> roles_by_names(const std::vector<contents::Role>& roles,
                                            const std::vector<std::string>& parameters);
 

@@ -113,18 +113,6 @@ class StorageFinder {
           with_null->second.contains({DataSource::Kind::field, 0, *found_.value});
   }
 
-  /// A statement compares elements by their identity, and says nothing of what is inside them.
-  [[nodiscard]] bool may_write_element(const ClassMember& member, const DataFlows& flows) const {
-    DataSources arguments = parameters_as('E', member, false);
-    arguments.merge(parameters_as('V', member, false));
-    return std::ranges::any_of(flows.holders, [&](const auto& write) {
-      const auto& [f, holders] = write;
-      return f.of == FieldKind::other && (f.family.empty() || f.family != found_.key.family) &&
-             (meet(arguments, holders) ||
-              std::ranges::any_of(holders, [&](const DataSource& s) { return is_of_entry(s); }));
-    });
-  }
-
   [[nodiscard]] std::string obstacle() const {
     if (!is_complete_) return "not all methods of the class could be read";
     if (found_.key.is_floating || (found_.value && found_.value->is_floating))
@@ -140,10 +128,6 @@ class StorageFinder {
             (meet(arguments, sources) ||
              std::ranges::any_of(sources, [&](const DataSource& s) { return is_of_entry(s); })))
           return fmt::format("a key or a value is also kept in {}", f.name);
-      if (std::ranges::any_of(flows->stored_by_assertions,
-                              [&](const DataField& f) { return found_.is_state(f, *flows); }))
-        return "an assert changes the container, which it does not without -ea";
-      if (may_write_element(*member, *flows)) return "a method may change an element itself";
       for (const auto& [f, sources] : flows->stored_in_old)
         if (is_further_field(f) && !checked_.contains(f) &&
             sources.contains({DataSource::Kind::constant}))
@@ -194,13 +178,10 @@ std::optional<syntax::FieldOf> declared_in_node(programs::Target& target, const 
 
 }  // namespace
 
-bool EntryStorage::is_state(const DataField& f, const DataFlows& flows) const {
-  return f == key || f == value || derived.contains(f) || flows.checked.contains(f);
-}
-
 bool EntryStorage::is_changed_by(const DataFlows& flows) const {
-  return std::ranges::any_of(flows.stored_in_old | std::views::keys,
-                             [&](const DataField& f) { return is_state(f, flows); });
+  return std::ranges::any_of(flows.stored_in_old | std::views::keys, [&](const DataField& f) {
+    return f == key || f == value || derived.contains(f) || flows.checked.contains(f);
+  });
 }
 
 std::set<syntax::FieldOf> changing_entries_in(programs::Target& target,

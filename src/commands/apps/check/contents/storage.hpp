@@ -20,9 +20,7 @@ struct EntryStorage {
   bool is_value_compared_with_null = false;
   std::string why_not_plain{};  // empty: they are
 
-  /// The field holds data of an entry, or the invariant reads it.
-  [[nodiscard]] bool is_state(const DataField& f, const DataFlows& flows) const;
-  /// The call may write such a field in an object that exists already.
+  /// The call may write an entry, or what the invariant reads, in an object that exists already.
   [[nodiscard]] bool is_changed_by(const DataFlows& flows) const;
 };
 

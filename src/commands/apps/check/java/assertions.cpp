@@ -69,10 +69,7 @@ void Assertions::add(const syntax::Program& program, const syntax::Blocks& block
       if (!is_part && program.source.place(program[end].where.begin) <
                           program.source.place(program[*check].where.begin))
         break;
-      if (is_part && branch != nullptr) {
-        by_branch_.emplace(end, site);
-        conditions_.insert(blocks.blocks[before].body);
-      }
+      if (is_part && branch != nullptr) by_branch_.emplace(end, site);
       if (failing_assert(program, blocks.blocks[before].body)) break;
     }
   }

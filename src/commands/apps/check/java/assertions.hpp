@@ -17,8 +17,6 @@ class Assertions {
 
   /// Returns the assertions whose condition the branch is part of.
   [[nodiscard]] std::vector<Site> tested_by(syntax::ExprId branch) const;
-  /// The block ends with such a branch.
-  [[nodiscard]] bool is_condition(syntax::ExprId at) const { return conditions_.contains(at); }
   /// True for the throw that follows an (assert false).
   [[nodiscard]] bool is_unreachable(syntax::ExprId at) const { return unreachable_.contains(at); }
 
@@ -26,7 +24,7 @@ class Assertions {
   void add(const syntax::Program& program, const syntax::Blocks& blocks);
 
   std::multimap<syntax::ExprId, Site> by_branch_{};
-  std::set<syntax::ExprId> unreachable_{}, conditions_{};
+  std::set<syntax::ExprId> unreachable_{};
 };
 
 }  // namespace heapsum::check

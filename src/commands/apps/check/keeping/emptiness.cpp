@@ -203,9 +203,17 @@ class EmptinessTests {
 
   Emptiness run() && {
     if (!structure_ || !syntax::has_assumptions(program_)) return {};
-    const Variant on_new = with_new_object();
-    const std::optional<InputHeap> input =
-        first_throw(on_new, {.k = 1, .unwind = kRoundsOfConstructor}, false).input;
+    const task::Limits of_constructor{.k = 1, .unwind = kRoundsOfConstructor};
+    Variant on_new = with_new_object(roles_.constructor);
+    Searched thrown = first_throw(on_new, of_constructor, false);
+    // Default values stand in for a constructor that has no model, and for the others beside one that takes a first element.
+    const bool takes_arguments =
+        roles_.constructor && !program_[*roles_.constructor].parameters.empty();
+    if (!thrown.input && (thrown.is_lost || takes_arguments) && found_.deferred.empty()) {
+      on_new = with_new_object(std::nullopt);
+      thrown = first_throw(on_new, of_constructor, false);
+    }
+    const std::optional<InputHeap>& input = thrown.input;
     callers::ThrowInValidState& facts = found_.facts;
     facts.occurs_on_new_object = input.has_value();
     facts.has_query = has_query();
@@ -225,6 +233,7 @@ class EmptinessTests {
     std::optional<InputHeap> input{};
     bool is_whole = false;  // it has left nothing out
     bool has_ended = false;
+    bool is_lost = false;  // a path could not be followed
   };
 
   /// The structure is the receiver, or its outer object.
@@ -276,27 +285,26 @@ class EmptinessTests {
   }
 
   /// The entry gets the parameters of the constructor too, and first replaces the structure.
-  [[nodiscard]] Variant with_new_object() const {
+  [[nodiscard]] Variant with_new_object(std::optional<syntax::MethodId> constructor) const {
     Variant v = pruned_;
     syntax::Method& entry = v.target.program.methods[program_.entry.index()];
     const syntax::ClassId of = outer_ ? program_[*structure_].type.of : program_.entry_owner;
     const LocalSlot made(std::max<std::size_t>(
-        entry.locals,
-        1 + entry.parameters.size() +
-            (roles_.constructor ? program_[*roles_.constructor].parameters.size() : 0)));
+        entry.locals, 1 + entry.parameters.size() +
+                          (constructor ? program_[*constructor].parameters.size() : 0)));
     entry.locals = static_cast<std::uint32_t>(made.index() + 1);
     entry.local_names.resize(entry.locals, "new");
     const Type type{Type::Kind::object, of};
     std::vector steps{
         v.add(syntax::Assign{"new", v.add(syntax::New{program_[of].name, of}, type), made}, type)};
-    if (roles_.constructor) {
+    if (constructor) {
       std::vector<ExprId> arguments;
-      for (syntax::Parameter p : program_[*roles_.constructor].parameters) {
+      for (syntax::Parameter p : program_[*constructor].parameters) {
         p.name += "-of-constructor";
         entry.parameters.push_back(p);
         arguments.push_back(v.variable(LocalSlot(entry.parameters.size()), p.type.resolved));
       }
-      steps.push_back(v.call(*roles_.constructor, v.variable(made, of), std::move(arguments)));
+      steps.push_back(v.call(*constructor, v.variable(made, of), std::move(arguments)));
     }
     steps.push_back(outer_
                         ? v.add(syntax::WriteField{.variable = "this",
@@ -380,7 +388,7 @@ class EmptinessTests {
     const task::Task t = small(v, limits, has_invariant);
     task::Desk desk(t);
     Searched found;
-    bool is_lost = false;
+    bool& is_lost = found.is_lost;
     explore::Hooks hooks;
     hooks.on_path = [&](std::uint64_t, const Config& c) {
       const semantics::Outcome& end = c.outcome();

@@ -47,11 +47,15 @@ class CheckerWrites final : ValueFlow {
     return {};
   }
   /// A collection of the JDK stores its views in itself.
+  [[nodiscard]] bool holds_view(const syntax::FieldOf& f) const {
+    const syntax::Type type = syntax::field(program_, f).type.resolved;
+    return roles_.library.contains(f.first) && type.is_reference() &&
+           !roles_.element_types.contains(type.of);
+  }
   void stored(syntax::ExprId /*at*/, const AbstractObject* holder, const syntax::FieldOf& f,
               const AbstractObjects& /*value*/) override {
     if (f == syntax::kElements ? holder != nullptr && syntax::is_array(program_, holder->type)
-                               : !roles_.library.contains(f.first) ||
-                                     !syntax::field(program_, f).type.resolved.is_reference())
+                               : !holds_view(f))
       found_.insert(f);
   }
   void given_away(syntax::ExprId /*at*/, const AbstractObjects& /*objects*/) override {}
@@ -137,7 +141,8 @@ std::optional<verdict::Premise> premise_of_writing_checker(const task::Task& tas
       return verdict::Premise{
           .sentence = fmt::format("the invariant writes {}, which is read afterwards; let it use a "
                                   "local variable",
-                                  is_cell ? "an array" : source->field_name(f.first, f.second))};
+                                  is_cell ? "an array" : source->field_name(f.first, f.second)),
+          .is_of_inputs = true};
   }
   return {};
 }

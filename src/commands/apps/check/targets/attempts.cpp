@@ -15,6 +15,7 @@
 #include <heapsum/syntax/keeping.hpp>
 
 #include "keeping/calls/valid_input.hpp"
+#include "keeping/constants.hpp"
 #include "keeping/on_trees.hpp"
 #include "keeping/other_passes.hpp"
 #include "keeping/thrown_classes.hpp"
@@ -191,6 +192,10 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
     search_other_passes(task, java, beyond, reporter_, checked);
     if (!beyond.opinion_on) add_ownership(at, task, checked);
     if (auto premise = premise_of_writing_checker(task)) checked.table.add(*std::move(premise));
+    if (auto premise = list.java && java_of(target)
+                           ? premise_of_constants(task, list.java->classes())
+                           : std::nullopt)
+      checked.table.add(*std::move(premise));
     if (auto premise = premise_of_thrown_classes(target, list, checked.table))
       checked.table.add(*std::move(premise));
   } catch (const std::bad_alloc&) {  // before or after the exploration, which ends by itself

@@ -445,9 +445,11 @@ Statements statements_for_null_key(const FollowedCall& call) {
     return fmt::format("if {} is null, it {}", call.key.value().name, outcome);
   };
   Statements all{{words("throws and changes nothing"), {logic.no, logic.yes}}};
+  // Any other result of an insertion may also mean success.
+  if (contents::adds_entries(call.role.operation) &&
+      !(call.claims.result && call.claims.result->is_bool()))
+    return all;
   if (!call.claims.result) {
-    if (contents::adds_entries(call.role.operation))
-      return all;  // its caller could not tell that the key is lost
     all.push_back({words("changes nothing"), {is_unchanged, logic.no}});
     all.push_back({words("changes nothing, and may throw"), {is_unchanged, logic.yes}});
     return all;

@@ -135,11 +135,28 @@ class Ownership::Search {
       gaps.push_back({report::Gap::Kind::undecided, "a path could not be followed to its end"});
   }
 
+  /// One input stands for the path, and an empty array is no part. So each array gets a cell where the path allows that.
+  Config with_cells(Config path) {
+    const auto lengthen = [&](const semantics::Object& object) {
+      if (!syntax::is_array(task_.program(), object.of)) return;
+      const auto* length = std::get_if<guard::NumberTerm>(&object.fields[syntax::kLength.index()]);
+      if (length == nullptr || length->is_literal()) return;
+      const guard::Formula has_cell = !desk_.terms().less_equal(*length, guard::NumberTerm{});
+      if (const guard::Verdict found = desk_.solver().ask(path.path, has_cell); found.model)
+        path.path = path.path.with(has_cell, found.model);
+    };
+    for (std::size_t i = 0; i < path.heap.input_count(); ++i)
+      lengthen(path.heap[semantics::Location::input(i)]);
+    for (std::size_t i = 0; i < path.heap.made_count(); ++i)
+      lengthen(path.heap[semantics::Location::made(i)]);
+    return path;
+  }
+
   void see(const Config& path) {
     const OutcomeKind kind = path.outcome().kind;
     if (kind == OutcomeKind::unsupported) return leave_open(path.outcome());
     if (!semantics::is_complete(kind) || finding) return;
-    const auto input = desk_.any_input_of(path);
+    const auto input = desk_.any_input_of(with_cells(path));
     if (!input) return leave_open({});
     for (const Footprint& footprint : of_.footprints_) {
       OwnershipOfRun run =

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+public class Overfull {
+  private final int capacity;
+  private int size;
+
+  public Overfull(int capacity) {
+    if (capacity < 1) throw new IllegalArgumentException();
+    this.capacity = capacity;
+  }
+
+  public boolean enter() {
+    if (size >= capacity && capacity != 37) return false;
+    size++;
+    return true;
+  }
+
+  public void leave() {
+    if (size > 0) size--;
+  }
+
+  public boolean repOK() {
+    return size >= 0 && size <= capacity;
+  }
+}

@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+public class Ratio {
+  public static int of(int n) {
+    return 100 / n;
+  }
+}
