@@ -59,7 +59,9 @@ INSTANTIATE_TEST_SUITE_P(Classes, AimedFaults,
                                            "Chores", "Crates", "Deadlines", "Lobby", "Marks",
                                            "Notes", "Samples", "Scores", "Series", "Settlements",
                                            "Slots", "Tags", "Trail", "Aliases", "Letters",
-                                           "Parcels", "Row", "TaskQueue", "Waiting"),
+                                           "Parcels", "Row", "TaskQueue", "Waiting", "Baskets",
+                                           "Errands", "PlateStack", "Ranks", "SmallSet", "Switches",
+                                           "Teams"),
                          [](const auto& of) { return of.param; });
 
 }  // namespace

@@ -72,7 +72,9 @@ INSTANTIATE_TEST_SUITE_P(
         "kept_checkers", "kept_depth", "kept_javalite", "kept_leaks", "kept_lists", "kept_owners",
         "kept_parts", "kept_refusals", "kept_trees", "plain_built", "plain_engine", "plain_jars",
         "plain_layouts", "plain_loops", "plain_models", "plain_neighbours", "plain_projects",
-        "plain_scans", "plain_versions"),
+        "plain_scans", "plain_versions", "mended_arrays", "mended_checkers", "mended_constants",
+        "mended_entries", "mended_enums", "mended_layouts", "mended_loops", "mended_projects",
+        "mended_refusals"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

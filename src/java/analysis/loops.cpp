@@ -3,7 +3,6 @@
 #include <heapsum/analysis/loops.hpp>
 
 #include <algorithm>
-#include <cstdlib>
 #include <limits>
 #include <map>
 
@@ -58,8 +57,12 @@ class Counters {
              (right.defs.empty() || integer_constant(loop_.in, right));
     const bool jumps_if_less = relation == 2 || relation == 5;
     const int direction = jumps_if_less == falls_out ? 1 : -1;
-    return (is_limit(right) && (moves(left, direction) || scales_counter(left))) ||
-           (is_limit(left) && (moves(right, -direction) || scales_counter(right)));
+    const auto approaches = [&](const Word& counter, int towards, const Word& other) {
+      return moves(counter, towards) ? is_limit(other) || (towards > 0 && scales_counter(other) &&
+                                                           computed_by(other)->op() >= Opcode::idiv)
+                                     : scales_counter(counter) && is_limit(other);
+    };
+    return approaches(left, direction, right) || approaches(right, -direction, left);
   }
 
  private:
@@ -111,17 +114,23 @@ class Counters {
     if (!at || !is_within(at->op(), Opcode::imul, Opcode::ddiv)) return false;
     const std::vector<Word>& factors = code_.operands(*at);
     return is_counter(factors.back()) &&
-           (is_counter(factors.front()) || (at->op() >= Opcode::fdiv && is_limit(factors.front())));
+           (is_counter(factors.front()) || (at->op() >= Opcode::idiv && is_limit(factors.front())));
   }
 
-  /// The counter starts at a constant, and has one step of 1.
+  /// The counter starts at a constant, and each step adds or subtracts 1.
   bool visits_all_values(const Word& counter) {
-    const auto step = computed_by(counter);
-    return step && step->op() == Opcode::iinc && std::abs(step_of(*step)) == 1 &&
-           moves(counter, static_cast<int>(step_of(*step))) &&
-           std::ranges::all_of(code_.operands(*step).front().defs, [&](Def def) {
-             return counter.is(def) || integer_constant(loop_.in, {.defs = {def}});
-           });
+    std::set<Def> all = counter.defs;
+    if (const auto step = computed_by(counter))
+      all.insert_range(code_.operands(*step).front().defs);
+    const auto is_start_or_unit_step = [&](Def def) {
+      if (!is_inside(def)) return integer_constant(loop_.in, {.defs = {def}}).has_value();
+      const Point at{loop_.in, static_cast<std::size_t>(def)};
+      const auto by = at.op() == Opcode::iinc ? step_of(at)
+                                              : integer_constant(at.in, code_.operands(at).back());
+      return by == 1 || by == -1;
+    };
+    return (moves(counter, 1) || moves(counter, -1)) &&
+           std::ranges::all_of(all, is_start_or_unit_step);
   }
 
   /// No counter gets beyond the end of its type.

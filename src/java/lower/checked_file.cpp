@@ -86,6 +86,10 @@ std::vector<std::string> CheckedFile::classes_for(const Start& start, const Java
 bool CheckedFile::initializes(const Point& store) {
   const std::string_view in = store.in.method->name;
   if (store.op() == Opcode::putstatic) return in == "<clinit>";
+  // The initializer of an enum makes all its objects.
+  if (in == "<clinit>" && store.file().flags.is_enum() &&
+      store.field().owner.name == store.file().name)
+    return true;
   return std::ranges::all_of(code_.operands(store).at(0).defs, [&](analysis::Def def) {
     return def >= 0 ? store.def(def).op() == Opcode::new_
                     : def == analysis::parameter(0) && in == "<init>";
@@ -213,6 +217,8 @@ JavaNames::ForKeeps request_new_object(World& world, const std::string& of_entry
   found.constructor.emplace(static_cast<std::size_t>(
       std::ranges::find(world.program.methods, name, &syntax::Method::name) -
       world.program.methods.begin()));
+  for (const classfile::Method& other : constructors)
+    if (!other.flags.is_private()) world.methods.request_constructor({k, &other}, k->name);
   for (const auto& [query, descriptor] : {std::pair("isEmpty", "()Z"), std::pair("size", "()I")})
     if (const auto m = world.hierarchy.method(k->name, query, descriptor);
         !found.emptiness && m && m->method->code && !m->method->flags.is_static()) {

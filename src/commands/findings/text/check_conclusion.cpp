@@ -190,7 +190,7 @@ class CheckConclusion {
   /// With --keeps, a refusal is the caller's fault.
   [[nodiscard]] Verdict shown_verdict(const MethodCheck& m) const {
     const auto is_other_defect = [&](const Defect& d) {
-      return d.entry == m.entry && d.kept.refusal.empty() && !is_guessed_law(d);
+      return d.entry == m.entry && d.is_of_law() && !is_guessed_law(d);
     };
     const bool only_refuses = m.extents && m.extents->invariant.kind != Extent::Kind::broken &&
                               m.extents->failures.kind != Extent::Kind::broken &&

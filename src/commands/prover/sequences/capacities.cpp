@@ -11,9 +11,9 @@ namespace heapsum::prover {
 namespace {
 
 bool names_capacity(const std::string& parameter) {
-  return std::ranges::any_of(
-      std::array{"cap", "limit", "max", "size", "length"},
-      [&](const char* word) { return boost::algorithm::icontains(parameter, word); });
+  return std::ranges::any_of(std::array{"cap", "limit", "size", "length"}, [&](const char* word) {
+    return boost::algorithm::icontains(parameter, word);
+  });
 }
 
 }  // namespace
@@ -42,7 +42,8 @@ contents::Conventions conventions_of(const NewObject& made, const Layout& layout
     const Term n = asked[0].second;
     const Term is_usual =
         t.both(made.returns, t.between(t.number(1), n, t.number(Wide{1} << kBitsOfElements)));
-    return !c.refutes(is_usual) && c.refutes(t.both(is_usual, t.no(t.equal(most, n))));
+    return !c.refutes(t.both(is_usual, t.less(t.number(1), n))) &&
+           c.refutes(t.both(is_usual, t.no(t.equal(most, n))));
   };
   contents::Conventions all;
   for (const Layout::Capacity& capacity : layout.capacities)

@@ -112,10 +112,14 @@ std::optional<ScriptTokens> new_source_folders(const ScriptStatement& statement)
   const auto is_about = [&](Words words) {
     return mentions(statement.context, words) || mentions(before, words);
   };
-  const auto count = [&](std::string_view symbol) {
-    return std::ranges::count(before, symbol, &ScriptToken::text);
+  // Only the property can be read, as an argument or by an assignment. The brackets of an `if` may come before it.
+  const auto count = [](ScriptTokens tokens, std::string_view symbol) {
+    return std::ranges::count(tokens, symbol, &ScriptToken::text);
   };
-  const bool is_only_read = count("(") > count(")") || count("=") > 0;
+  const auto bracket = std::ranges::find_last(before, ")", &ScriptToken::text);
+  const bool is_only_read = !rest.empty() && rest[0].text == "srcDirs" &&
+                            (count(before, "(") > count(before, ")") ||
+                             count(bracket.empty() ? before : ScriptTokens(bracket), "=") > 0);
   if (is_only_read || rest.size() < 2 || !is_about({"main"}) || is_about({"resources"})) return {};
   if (rest.size() > 3 && rest[1].text == "." && is_one_of(rest[2], {"add", "addAll"}))
     return rest.subspan(3);
@@ -131,15 +135,32 @@ bool is_build_output(ScriptTokens value) {
       value, [](const ScriptToken& t) { return t.text.contains("buildDir") || t.text == "tasks"; });
 }
 
+/// Returns the script that `apply from: …` or `apply { from … }` names.
+std::optional<ScriptTokens> applied_script(const ScriptStatement& statement) {
+  const auto from = std::ranges::find(statement.tokens, "from", &ScriptToken::text);
+  const ScriptTokens before(statement.tokens.begin(), from);
+  const bool is_in_block =
+      before.empty() && !statement.context.empty() && statement.context.back().text == "apply";
+  if (from == statement.tokens.end() || (!is_in_block && !mentions(before, {"apply"}))) return {};
+  return ScriptTokens(from + 1, statement.tokens.end());
+}
+
 enum class Statements : std::uint8_t { own, for_other_projects };
 
 void add_source_folders(const fs::path& script, Statements which, const fs::path& folder,
-                        const fs::path& root, Declared& into) {
+                        const fs::path& root, Declared& into, std::set<fs::path> applying = {}) {
+  if (!applying.insert(script.lexically_normal()).second) return;
   for (const ScriptStatement& statement : statements_of_script(script)) {
+    const bool is_for_folder =
+        which == Statements::own ||
+        mentions(statement.context, {"subprojects", "allprojects", "project"});
+    if (const auto other = applied_script(statement))
+      for (const fs::path& path :
+           FileExpressions(is_for_folder ? folder : root, root).evaluated(*other).paths)
+        add_source_folders(path, is_for_folder ? Statements::own : which, folder, root, into,
+                           applying);
     const auto value = new_source_folders(statement);
-    if (!value || (which == Statements::for_other_projects &&
-                   !mentions(statement.context, {"subprojects", "allprojects", "project"})))
-      continue;
+    if (!value || !is_for_folder) continue;
     const auto [paths, is_whole] = FileExpressions(folder, root).evaluated(*value);
     for (const fs::path& path : paths)
       if (may_be_main_code(path.lexically_relative(folder))) into.source_folders.push_back(path);
@@ -154,13 +175,6 @@ void add_source_folders(const fs::path& folder, const fs::path& root, Declared& 
     if (folder != root)
       add_source_folders(root / name, Statements::for_other_projects, folder, root, into);
   }
-}
-
-/// Returns the script that a statement `apply from: …` names.
-std::optional<ScriptTokens> applied_script(ScriptTokens tokens) {
-  const auto from = std::ranges::find(tokens, "from", &ScriptToken::text);
-  if (tokens.front().text != "apply" || from == tokens.end()) return {};
-  return ScriptTokens(from + 1, tokens.end());
 }
 
 class SettingsReader {
@@ -182,7 +196,7 @@ class SettingsReader {
       bool is_resolved = true;
       if (const auto value = new_project_folder(statement.tokens))
         is_resolved = move_project(statement, *value);
-      else if (const auto other = applied_script(statement.tokens))
+      else if (const auto other = applied_script(statement))
         is_resolved = apply(*other);
       else if (call != statement.tokens.end())
         is_resolved = include({call, statement.tokens.end()});

@@ -32,18 +32,26 @@ bool overrides_method_of(const syntax::Program& program, const syntax::Class& of
   });
 }
 
-/// Each class of the input passes some cast or `instanceof` of that type, which a further subtype need not.
+/// All classes of the input give one answer to some cast or `instanceof` of that type, or the code asks for its class.
 bool has_one_sided_test(const syntax::Program& program, const syntax::Class& of) {
+  const auto has_type = [&](syntax::ExprId e) {
+    return program[e].type.kind == syntax::Type::Kind::object &&
+           &program[program[e].type.of] == &of;
+  };
   const auto is_one_sided = [&](const auto* test) {
-    return test != nullptr && program[test->object].type.kind == syntax::Type::Kind::object &&
-           &program[program[test->object].type.of] == &of &&
-           !std::ranges::contains(of.is_a, test->of) &&
-           std::ranges::all_of(
-               of.concrete, [&](syntax::ClassId c) { return is_subclass(program, c, test->of); });
+    const auto passes = [&](syntax::ClassId c) { return is_subclass(program, c, test->of); };
+    return test != nullptr && has_type(test->object) && !std::ranges::contains(of.is_a, test->of) &&
+           (std::ranges::all_of(of.concrete, passes) || std::ranges::none_of(of.concrete, passes));
+  };
+  const auto asks_for_class = [&](const syntax::Invoke* call) {
+    return call != nullptr && lower::may_be_lowered_as("getClass", program[call->target].name) &&
+           (call->of_class ? std::ranges::any_of(call->arguments, has_type)
+                           : has_type(call->object));
   };
   return std::ranges::any_of(program.exprs, [&](const syntax::Expr& e) {
     return is_one_sided(std::get_if<syntax::Cast>(&e.node)) ||
-           is_one_sided(std::get_if<syntax::InstanceOf>(&e.node));
+           is_one_sided(std::get_if<syntax::InstanceOf>(&e.node)) ||
+           asks_for_class(std::get_if<syntax::Invoke>(&e.node));
   });
 }
 
@@ -54,7 +62,11 @@ LeftOutSubtypes::LeftOutSubtypes(classfile::ClassPath& classes,
   for (const std::string& name : names) {
     const auto found = classes.find(name);
     if (!found || found.value() == nullptr) continue;
-    by_name_.emplace(name, found.value());
+    for (const classfile::ClassFile* c = found.value();
+         c != nullptr && c->super_name && !superclasses_.contains(c);) {
+      const auto above = classes.find(std::string(*c->super_name));
+      c = superclasses_[c] = above ? above.value() : nullptr;
+    }
     std::vector<std::string_view> supertypes = found.value()->interfaces;
     supertypes.push_back(found.value()->super_name.value_or(""));
     for (const std::string_view super : supertypes)
@@ -63,8 +75,8 @@ LeftOutSubtypes::LeftOutSubtypes(classfile::ClassPath& classes,
 }
 
 const classfile::ClassFile* LeftOutSubtypes::superclass_of(const classfile::ClassFile& c) const {
-  const auto found = by_name_.find(c.super_name.value_or(""));
-  return found == by_name_.end() ? nullptr : found->second;
+  const auto found = superclasses_.find(&c);
+  return found == superclasses_.end() ? nullptr : found->second;
 }
 
 std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
@@ -76,9 +88,15 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
     const auto name = names.classes.find(input->name);
     if (name == names.classes.end()) continue;
     const bool is_tested = has_one_sided_test(target.program, *input);
+    const auto is_above_input = [&](std::string_view other) {
+      return std::ranges::any_of(input->is_a, [&](syntax::ClassId above) {
+        const auto known = names.classes.find(target.program[above].name);
+        return known != names.classes.end() && known->second == other;
+      });
+    };
     // A subtype may inherit a method from a class that is unrelated to the input.
     const auto differs = [&](const classfile::ClassFile* c) {
-      for (; c != nullptr && !lowered.contains(c->name); c = superclass_of(*c))
+      for (; c != nullptr && c->super_name && !is_above_input(c->name); c = superclass_of(*c))
         if (is_tested || overrides_method_of(target.program, *input, *c)) return true;
       return false;
     };

@@ -18,14 +18,14 @@ class LeftOutSubtypes {
   LeftOutSubtypes(classfile::ClassPath& classes, const std::vector<std::string>& names);
 
   /// Returns a sentence for each class of the input that has a subtype outside `offered`, if that has another method
-  /// than the target calls, or may fail a cast that all others pass.
+  /// than the target calls, or may give another answer to a test of its class.
   [[nodiscard]] std::vector<std::string> doubts(const Target& target,
                                                 const std::vector<std::string>& offered) const;
 
  private:
   [[nodiscard]] const classfile::ClassFile* superclass_of(const classfile::ClassFile& c) const;
 
-  std::map<std::string, const classfile::ClassFile*, std::less<>> by_name_{};
+  std::map<const classfile::ClassFile*, const classfile::ClassFile*> superclasses_{};
   std::multimap<std::string, const classfile::ClassFile*, std::less<>> by_supertype_{};
 };
 

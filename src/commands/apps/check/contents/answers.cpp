@@ -128,8 +128,9 @@ contents::Answer of_target(programs::Target target, const ClassMember& member,
   if (roles.empty())
     return {AnswerKind::not_covered, operation,
             "the names of its parameters do not fit that meaning"};
-  if (operation != contents::Operation::construct && may_write_element(target, *entries))
-    return {AnswerKind::not_covered, operation, "it may change an element itself"};
+  const std::set<syntax::FieldOf> held = changing_entries_in(target, storage);
+  if (operation != contents::Operation::construct && may_write_element(target, *entries, held))
+    return {AnswerKind::not_covered, operation, "it writes an object that may be an element"};
   return of_provers({target, settings, {}, end}, {roles, *entries});
 }
 

@@ -8,7 +8,7 @@
 
 namespace heapsum::check {
 
-/// The method may do something else without -ea. An `assert` that only calls one of the checkers does not count, since --keeps
+/// The method may do something else without -ea, since a condition writes or refuses. An `assert` that only calls one of the checkers does not count, since --keeps
 /// judges what those write.
 bool depends_on_assertions(analysis::CallGraph& code, const classfile::MethodPlace& method,
                            const std::vector<classfile::MethodPlace>& checkers);

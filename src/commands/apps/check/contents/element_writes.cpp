@@ -10,8 +10,8 @@ namespace {
 class ElementWrites final : ValueFlow {
  public:
   ElementWrites(const programs::Target& target, const syntax::Roles& roles,
-                const contents::Entries& entries)
-      : ValueFlow(target, roles), entries_(entries) {}
+                const contents::Entries& entries, const std::set<syntax::FieldOf>& held)
+      : ValueFlow(target, roles), entries_(entries), held_(held) {}
 
   bool any() && {
     std::vector operands{program_.has_this() ? typed(kOfContainer, {syntax::Type::Kind::object,
@@ -31,15 +31,24 @@ class ElementWrites final : ValueFlow {
   static constexpr AbstractObject kOfContainer{AbstractObject::Kind::part},
       kOfElement{AbstractObject::Kind::foreign};
 
-  AbstractObjects loaded(const AbstractObject& holder, const syntax::FieldOf& f,
-                         syntax::Type type) override {
-    const bool is_entry =
-        entries_.key ? f == entries_.key || f == entries_.value : f == syntax::kElements;
-    return typed(is_entry || holder.kind == kOfElement.kind ? kOfElement : kOfContainer, type);
+  /// The container consists of its nodes, or of its array. Any other object may be an element that an earlier call has kept.
+  [[nodiscard]] bool leads_to_container(const syntax::FieldOf& f, syntax::Type type) const {
+    if (!entries_.key) return held_.contains(f);
+    const syntax::ClassId node = entries_.key->first;
+    return f != entries_.key && f != entries_.value && type.kind == syntax::Type::Kind::object &&
+           type.of != program_.object &&
+           (is_subclass(program_, type.of, node) || is_subclass(program_, node, type.of));
   }
 
-  AbstractObjects loaded_static(const syntax::FieldOf& /*f*/, syntax::Type type) override {
-    return typed(kOfContainer, type);
+  AbstractObjects loaded(const AbstractObject& holder, const syntax::FieldOf& f,
+                         syntax::Type type) override {
+    return typed(
+        holder.kind == kOfContainer.kind && leads_to_container(f, type) ? kOfContainer : kOfElement,
+        type);
+  }
+
+  AbstractObjects loaded_static(const syntax::FieldOf& f, syntax::Type type) override {
+    return loaded(kOfContainer, f, type);
   }
 
   /// A call without a body, such as `equals`, counts as a store of cells. That means nothing for an object of unknown class.
@@ -54,14 +63,16 @@ class ElementWrites final : ValueFlow {
   void given_away(syntax::ExprId /*at*/, const AbstractObjects& /*objects*/) override {}
 
   const contents::Entries& entries_;
+  const std::set<syntax::FieldOf>& held_;
   bool is_found_ = false;
 };
 
 }  // namespace
 
-bool may_write_element(const programs::Target& target, const contents::Entries& entries) {
+bool may_write_element(const programs::Target& target, const contents::Entries& entries,
+                       const std::set<syntax::FieldOf>& held) {
   const syntax::Roles roles = target.front_end()->roles();
-  return ElementWrites(target, roles, entries).any();
+  return ElementWrites(target, roles, entries, held).any();
 }
 
 }  // namespace heapsum::check

@@ -7,8 +7,9 @@
 
 namespace heapsum::check {
 
-/// False if the flow of references shows that the entry writes no element, and nothing that one refers to. Its arguments count as
-/// elements.
-bool may_write_element(const programs::Target& target, const contents::Entries& entries);
+/// False if the flow of references shows that the entry writes only static fields, new objects, the receiver, its nodes, and the array
+/// in a field of `held`.
+bool may_write_element(const programs::Target& target, const contents::Entries& entries,
+                       const std::set<syntax::FieldOf>& held);
 
 }  // namespace heapsum::check

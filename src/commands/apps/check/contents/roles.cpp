@@ -140,9 +140,13 @@ class RoleMatcher {
     using enum Operation;
     const bool is_queue = has_word(shape_.name, "queue") ||
                           std::ranges::contains(shape_.methods, "dequeue", &MethodShape::name);
+    if (copies() == contents::Role::Copies::one && (operation == push || operation == enqueue))
+      return add;
     if (is_queue && operation == push) return enqueue;
     if (is_queue && (operation == poll || operation == pop)) return dequeue;
-    if (has_word(shape_.name, "stack") && operation == add) return push;
+    if (has_word(shape_.name, "stack") &&
+        (operation == add || (has(pop) && (operation == add_first || operation == add_last))))
+      return push;
     constexpr auto kTakenAndShown =
         std::to_array<std::pair<Operation, Operation>>({{remove_min, min},
                                                         {remove_max, max},
@@ -220,6 +224,9 @@ std::vector<contents::Role> roles_by_names(const std::vector<contents::Role>& ro
   const auto is_contradicted = [&](const contents::Role& role) {
     if (!role.interface.empty()) return false;
     if (role.parameters == "EV") return names(role, 'E', kValue) && names(role, 'V', "key");
+    if (role.parameters.size() > 1 && names(role, 'E', kMaybeIndex) &&
+        !names(role, 'I', kMaybeIndex))
+      return true;
     const bool may_mean_index = role.parameters.size() > 1 || role.operation == Operation::remove;
     return names(role, 'I', kValue) || (may_mean_index && names(role, 'E', kIndex));
   };

@@ -206,10 +206,13 @@ class EmptinessTests {
     const task::Limits of_constructor{.k = 1, .unwind = kRoundsOfConstructor};
     Variant on_new = with_new_object(roles_.constructor);
     Searched thrown = first_throw(on_new, of_constructor, false);
-    // Default values stand in for a constructor that has no model, and for the others beside one that takes a first element.
-    const bool takes_arguments =
-        roles_.constructor && !program_[*roles_.constructor].parameters.empty();
-    if (!thrown.input && (thrown.is_lost || takes_arguments) && found_.deferred.empty()) {
+    for (const syntax::MethodId other : other_constructors()) {
+      if (thrown.input) break;
+      on_new = with_new_object(other);
+      thrown.input = first_throw(on_new, of_constructor, false).input;
+    }
+    // A constructor without a model has left the tested fields at their default values, if it writes none of them.
+    if (!thrown.input && thrown.is_lost && found_.deferred.empty() && !constructs_tested_field()) {
       on_new = with_new_object(std::nullopt);
       thrown = first_throw(on_new, of_constructor, false);
     }
@@ -253,6 +256,26 @@ class EmptinessTests {
   }
   [[nodiscard]] bool is_enum(syntax::ClassId c) const {
     return roles_.ordinal && is_subclass(program_, c, roles_.ordinal->first);
+  }
+
+  /// The program has those that callers can use. One that its own code calls may be private.
+  [[nodiscard]] std::set<syntax::MethodId> other_constructors() const {
+    std::set<syntax::MethodId> all;
+    if (!roles_.constructor) return all;
+    for (const syntax::MethodId m : program_[program_[*roles_.constructor].owner].methods)
+      if (program_[m].role == syntax::Method::Role::constructor && m != roles_.constructor)
+        all.insert(m);
+    for (const syntax::Expr& e : program_.exprs)
+      if (const auto* call = std::get_if<syntax::Invoke>(&e.node)) all.erase(call->target);
+    return all;
+  }
+
+  [[nodiscard]] bool constructs_tested_field() const {
+    const std::set<FieldOf> written = roles_.constructor
+                                          ? code_.effects(program_[*roles_.constructor].body).writes
+                                          : std::set<FieldOf>();
+    return std::ranges::any_of(throw_.tested,
+                               [&](const FieldOf& f) { return written.contains(f); });
   }
 
   [[nodiscard]] bool tests_only_flags() const {

@@ -42,9 +42,10 @@ class CheckerWrites final : ValueFlow {
                          syntax::Type type) override {
     return typed(kInput, type);
   }
-  /// What a static field leads to, such as a logger, is not a part of the object.
-  AbstractObjects loaded_static(const syntax::FieldOf& /*f*/, syntax::Type /*type*/) override {
-    return {};
+  /// An object of the JDK in a static field, such as a logger, is not a part of the object.
+  AbstractObjects loaded_static(const syntax::FieldOf& /*f*/, syntax::Type type) override {
+    return type.is_reference() && roles_.library.contains(type.of) ? AbstractObjects{}
+                                                                   : typed(kInput, type);
   }
   /// A collection of the JDK stores its views in itself.
   [[nodiscard]] bool holds_view(const syntax::FieldOf& f) const {

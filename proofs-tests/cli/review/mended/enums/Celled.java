@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+/** The enum has a final array, whose cell a method lowers for all objects. */
+public class Celled {
+  private enum Tier {
+    BASIC;
+    final int[] most = {5};
+  }
+  private final Tier tier = Tier.BASIC;
+  private int used;
+
+  public void use() {
+    if (used < tier.most[0]) used++;
+  }
+
+  public void tighten() { tier.most[0] = used; }
+
+  public boolean repOK() { return tier != null && used <= tier.most[0]; }
+}
