@@ -181,10 +181,11 @@ bool CheckedFile::may_store_null(const classfile::FieldPlace& key, bool has_sent
     return m.name == "<init>" && !storing.contains(&m) &&
            std::ranges::any_of(code_.calls(m), [&](const Point& call) {
              return !storing.contains(call.in.method) && !flow.builds_sentinel(call) &&
-                    !std::ranges::any_of(analysis::points_of({key.owner, &m}), [&](const Point& p) {
-                      return p.op() == Opcode::invokespecial &&
-                             p.called().owner.name == key.owner->name;
-                    });
+                    !std::ranges::any_of(analysis::points_of(MethodPlace{key.owner, &m}),
+                                         [&](const Point& p) {
+                                           return p.op() == Opcode::invokespecial &&
+                                                  p.called().owner.name == key.owner->name;
+                                         });
            });
   });
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// An insertion may refuse an element for lack of room only if the class treats that room as a limit: the constructor gives what was
+// An insertion may refuse an element for lack of space only if the class treats that space as a limit: the constructor gives what was
 // asked for, and no method changes or exceeds it. That is a convention, on which all methods must agree.
 #pragma once
 

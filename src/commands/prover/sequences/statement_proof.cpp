@@ -48,7 +48,8 @@ class StatementProof {
       if (gives_way(capacity))
         for (const auto& [choice, made] : as_limit(capacity, Limit::gives_way))
           if (conventions_.emplace(choice, made).first->second != made)
-            return open(4, "it refuses an element for lack of room, but may also change that room");
+            return open(4,
+                        "it refuses an element for lack of space, but may also change that space");
     if (s_.may_be_null != kNoTerm && !is_refuted(t_.equal(s_.may_be_null, kZero)))
       conventions_[kNullElement] = "is stored";
     if (!s_.compared_by.empty()) conventions_["elements are compared by"] = s_.compared_by;

@@ -74,9 +74,20 @@ LeftOutSubtypes::LeftOutSubtypes(classfile::ClassPath& classes,
   }
 }
 
-const classfile::ClassFile* LeftOutSubtypes::superclass_of(const classfile::ClassFile& c) const {
-  const auto found = superclasses_.find(&c);
-  return found == superclasses_.end() ? nullptr : found->second;
+/// A subtype may inherit the method from a class that is unrelated to the input.
+bool LeftOutSubtypes::has_other_method(const Target& target, const syntax::Class& input,
+                                       const classfile::ClassFile& subtype) const {
+  const auto& names = java_of(target)->classes;
+  const auto is_above_input = [&](std::string_view other) {
+    return std::ranges::any_of(input.is_a, [&](syntax::ClassId above) {
+      const auto known = names.find(target.program[above].name);
+      return known != names.end() && known->second == other;
+    });
+  };
+  for (const classfile::ClassFile* c = &subtype;
+       c != nullptr && c->super_name && !is_above_input(c->name); c = superclasses_.at(c))
+    if (overrides_method_of(target.program, input, *c)) return true;
+  return false;
 }
 
 std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
@@ -88,18 +99,6 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
     const auto name = names.classes.find(input->name);
     if (name == names.classes.end()) continue;
     const bool is_tested = has_one_sided_test(target.program, *input);
-    const auto is_above_input = [&](std::string_view other) {
-      return std::ranges::any_of(input->is_a, [&](syntax::ClassId above) {
-        const auto known = names.classes.find(target.program[above].name);
-        return known != names.classes.end() && known->second == other;
-      });
-    };
-    // A subtype may inherit a method from a class that is unrelated to the input.
-    const auto differs = [&](const classfile::ClassFile* c) {
-      for (; c != nullptr && c->super_name && !is_above_input(c->name); c = superclass_of(*c))
-        if (is_tested || overrides_method_of(target.program, *input, *c)) return true;
-      return false;
-    };
     std::set<std::string_view> seen = lowered;
     std::set<std::string> overriding;
     for (std::vector<std::string_view> pending{name->second}; !pending.empty();) {
@@ -108,7 +107,8 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
       for (const auto* subtype : std::ranges::subrange(begin, end) | std::views::values) {
         if (!seen.insert(subtype->name).second) continue;
         pending.push_back(subtype->name);
-        if (!std::ranges::contains(offered, subtype->name) && differs(subtype))
+        if (!std::ranges::contains(offered, subtype->name) &&
+            (is_tested || has_other_method(target, *input, *subtype)))
           overriding.insert(classfile::java_name(subtype->name));
       }
     }

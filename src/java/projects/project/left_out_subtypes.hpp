@@ -23,7 +23,8 @@ class LeftOutSubtypes {
                                                 const std::vector<std::string>& offered) const;
 
  private:
-  [[nodiscard]] const classfile::ClassFile* superclass_of(const classfile::ClassFile& c) const;
+  [[nodiscard]] bool has_other_method(const Target& target, const syntax::Class& input,
+                                      const classfile::ClassFile& subtype) const;
 
   std::map<const classfile::ClassFile*, const classfile::ClassFile*> superclasses_{};
   std::multimap<std::string, const classfile::ClassFile*, std::less<>> by_supertype_{};

@@ -22,7 +22,6 @@ gradle() {
 }
 built_beside() { source_in Faulty b/src/main/java && class_in Faulty b/build/classes/java/main; }
 parent='<parent><artifactId>all</artifactId></parent>'
-remote='<parent><artifactId>far</artifactId><relativePath/></parent>'
 dollar='$'
 
 case $1 in
