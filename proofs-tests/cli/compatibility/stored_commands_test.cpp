@@ -88,6 +88,17 @@ json corrected(const std::string& name, json report) {
     std::erase_if(report["properties"].get_ref<json::array_t&>(),
                   [](const json& property) { return property["kind"] == "uncaught exception"; });
   }
+  if (name == "check-kept.json") {
+    // The method has no recursion, and its first decision was a test that heapsum had generated.
+    const auto is_of_recursion = [](const json& fact) {
+      return fact["name"] == "shallow-recursion";
+    };
+    std::erase_if(report["assumptions"]["trusted"].get_ref<json::array_t&>(), is_of_recursion);
+    std::erase_if(
+        report["methods"][0]["induction"]["on_trees"]["trusted"].get_ref<json::array_t&>(),
+        is_of_recursion);
+    report["defects"][0]["decisions"].erase(0);
+  }
   return report;
 }
 

@@ -21,16 +21,13 @@ TEST(KeptExplanation, AProvedMethodIsNotBlamedForACrashAfterAnotherHasBrokenTheI
   EXPECT_FALSE(says(run, "null dereference")) << run.out;
 }
 
-TEST(KeptExplanation, AConstructorListsItsOwnUnreachedLinesAndNotThoseOfTheChecker) {
+TEST(KeptExplanation, TheLinesOfTheCheckerThatANewObjectSkipsAreNotListedAsUnreached) {
   HS_NEEDS_JDK();
-  const std::string options = "--entry '<init>'";
-  const ToolRun plain = checked({}, options);
+  const ToolRun plain = checked({}, "--entry '<init>'");
   EXPECT_TRUE(gives(plain, 0, "safe"));
   EXPECT_FALSE(says(plain, "no explored path")) << plain.out;
-  EXPECT_TRUE(
-      gives(checked({"boolean valid()", "Rungs() { if (size > 0)\n size = 0; }\n boolean valid()"},
-                    options),
-            0, "no explored path reached Rungs.java:17 "));
+  EXPECT_TRUE(gives(checked({"size++;", "if (size < 0)\n size = 0;\n size++;"}, "--entry add"), 0,
+                    "no explored path reached Rungs.java:31 "));
 }
 
 }  // namespace

@@ -336,12 +336,7 @@ int checked(options::Check options, cluster::Job* job) {
     if (!read) return complain(read.error(), kBadInput);
     list = std::move(read).value();
     list.took = task::Clock::now() - begin;
-    auto again = check_list(list, options, {settings_within(budget, next), nullptr, known.value()});
-    // A counterexample stays one without the assumption, although no time may be left to find it again.
-    if (again && so_far.gate() == report::Verdict::violation &&
-        again.value().findings.gate() != report::Verdict::violation)
-      break;
-    found = std::move(again);
+    found = check_list(list, options, {settings_within(budget, next), nullptr, known.value()});
   }
   if (!found) return complain(found.error(), kBadInput);
   budget.end_watch();
