@@ -26,8 +26,8 @@ TEST(KeptExplanation, TheLinesOfTheCheckerThatANewObjectSkipsAreNotListedAsUnrea
   const ToolRun plain = checked({}, "--entry '<init>'");
   EXPECT_TRUE(gives(plain, 0, "safe"));
   EXPECT_FALSE(says(plain, "no explored path")) << plain.out;
-  EXPECT_TRUE(gives(checked({"size++;", "if (size < 0)\n size = 0;\n size++;"}, "--entry add"), 0,
-                    "no explored path reached Rungs.java:31 "));
+  EXPECT_TRUE(gives(checked({"size--;", "if (size < 0)\n size = 0;\n size--;"}, "--entry remove"),
+                    0, "no explored path reached Rungs.java:58 "));
 }
 
 }  // namespace
