@@ -137,8 +137,9 @@ struct JavaNames {
   bool stores_unasserted_keys = false;
   /// What only --keeps needs to know. Fields have the keys of `fields`.
   struct ForKeeps {
-    /// Fields that the checked file writes in an existing object, and those that have a mutator in another file.
+    /// Fields that checked code writes in an existing object, and those that other code writes there.
     std::set<std::pair<std::string, std::string>> written{}, mutated_elsewhere{};
+    std::set<std::pair<std::string, std::string>> visible{};  // public, in a class that is too
     std::set<std::pair<std::string, std::string>> frozen{};  // they hold only immutable collections
     /// If the entry can throw: the constructor of a new object, and the class's isEmpty or size.
     std::optional<syntax::MethodId> constructor{}, emptiness{};

@@ -82,8 +82,9 @@ struct Roles {
   enum class Writers : std::uint8_t { nobody, checked_code, callers };
   /// Has no entry for a field that the source lacks and that has no state, such as a ghost field.
   std::map<FieldOf, Writers> writers{};
-  std::set<FieldOf> frozen{};  // they hold only immutable collections
-  std::set<ClassId> values{};  // their objects count as unchanging, with all inside them
+  std::set<FieldOf> visible{};  // callers can read them without a method
+  std::set<FieldOf> frozen{};   // they hold only immutable collections
+  std::set<ClassId> values{};   // their objects count as unchanging, with all inside them
   std::set<ClassId>
       library{};  // of the JDK; their objects own what they refer to, but for elements
   std::set<ClassId>

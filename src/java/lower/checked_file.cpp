@@ -18,12 +18,12 @@ std::string source_of(const classfile::ClassFile& c) {
   return fmt::format("{}{}", outermost.substr(0, outermost.rfind('/') + 1), *c.source_file);
 }
 
-std::set<std::string> sources_of(World& world, const Start& start) {
-  std::set<std::string> all;
+std::vector<const classfile::ClassFile*> checked_classes(World& world, const Start& start) {
+  std::vector<const classfile::ClassFile*> all;
   const auto add = [&](std::string name) -> const classfile::ClassFile* {
     std::ranges::replace(name, '.', '/');
     const classfile::ClassFile* file = name.empty() ? nullptr : world.hierarchy.find(name).file;
-    if (file != nullptr) all.insert(source_of(*file));
+    if (file != nullptr) all.push_back(file);
     return file;
   };
   for (const std::string& invariant : start.assumed) {
@@ -52,14 +52,17 @@ const classfile::Field* outer_field_of(const Klass& k) {
 
 CheckedFile::CheckedFile(World& world, const Start& start, const JavaNames& names)
     : world_(world),
-      files_(sources_of(world, start)),
+      checked_(checked_classes(world, start)),
+      files_(std::from_range, checked_ | std::views::transform([](const classfile::ClassFile* c) {
+                                return source_of(*c);
+                              })),
       code_(world.hierarchy, classes_for(start, names)) {}
 
 bool CheckedFile::is_checked(const classfile::ClassFile& c) const {
   return files_.contains(source_of(c));
 }
 
-/// Returns the nests of the checked classes, and of those of the program that are not the JDK's.
+/// Returns the nests of the checked classes, and of all other known ones that are not the JDK's.
 std::vector<std::string> CheckedFile::classes_for(const Start& start, const JavaNames& names) {
   std::vector<std::string> all;
   std::set<std::string> seen;
@@ -69,7 +72,7 @@ std::vector<std::string> CheckedFile::classes_for(const Start& start, const Java
         seen.insert(name).second)
       all.push_back(name);
   };
-  for (const std::string& name : start.beside) add(name, true);
+  for (const std::string& name : start.beside) add(name, classfile::is_of_the_runtime(name));
   for (const std::string& name : names.classes | std::views::values)
     add(name, classfile::is_of_the_runtime(name));
   for (std::size_t next = 0; next < all.size();) {
@@ -106,20 +109,27 @@ void CheckedFile::add_writers(JavaNames& names) {
       if (!f->flags.is_final()) names.for_keeps.mutated_elsewhere.insert(key);
       continue;
     }
+    if (f->flags.is_public() && code_.is_nameable(k)) names.for_keeps.visible.insert(key);
     if (f->type.is_reference() && !classfile::is_of_the_runtime(k.name) &&
         world_.assumed.of({k.name, &*f}).is_immutable)
       names.for_keeps.frozen.insert(key);
-    for (const Point& at : code_.accesses(*f)) {
-      if (!is_store(at) || initializes(at)) continue;
-      const std::string& writer = at.in.owner->name;
-      const bool is_mutator = world_.hierarchy.is_below(writer, k.name) ||
-                              classfile::top_level(writer) == classfile::top_level(k.name);
-      (is_mutator && !is_checked(at.file()) && !is_checked(*k.file)
-           ? names.for_keeps.mutated_elsewhere
-           : names.for_keeps.written)
-          .insert(key);
-    }
+    for (const Point& at : code_.accesses(*f))
+      if (is_store(at) && !initializes(at))
+        (is_unchecked_write(at, k) ? names.for_keeps.mutated_elsewhere : names.for_keeps.written)
+            .insert(key);
   }
+}
+
+/// A field of a part may be written by any code. One of the checked object itself is written only through its own methods.
+bool CheckedFile::is_unchecked_write(const Point& store, const Klass& declaring) {
+  if (is_checked(store.file())) return false;
+  const bool is_of_part = std::ranges::none_of(checked_, [&](const classfile::ClassFile* c) {
+    return world_.hierarchy.is_below(std::string(c->name), declaring.name);
+  });
+  const std::string& writer = store.in.owner->name;
+  return is_of_part || (!is_checked(*declaring.file) &&
+                        (world_.hierarchy.is_below(writer, declaring.name) ||
+                         classfile::top_level(writer) == classfile::top_level(declaring.name)));
 }
 
 /// Follows a value back through parameters and results. A key that is read from a node is not null, by induction on the calls.

@@ -29,8 +29,10 @@ class CheckedFile {
   [[nodiscard]] bool is_checked(const classfile::ClassFile& c) const;
   std::vector<std::string> classes_for(const Start& start, const JavaNames& names);
   bool initializes(const analysis::Point& store);
+  bool is_unchecked_write(const analysis::Point& store, const Klass& declaring);
 
   World& world_;
+  std::vector<const classfile::ClassFile*> checked_;  // those that the invariants are about
   std::set<std::string> files_;  // each as its package and the name of its source
   analysis::Code code_;
 };

@@ -160,6 +160,7 @@ class RoleFinder {
                                  : known.mutated_elsewhere.contains(key) ? callers
                                  : known.written.contains(key)           ? checked_code
                                                                          : nobody;
+    if (known.visible.contains(key)) roles_.visible.emplace(of, slot);
     if (known.frozen.contains(key)) roles_.frozen.emplace(of, slot);
   }
 

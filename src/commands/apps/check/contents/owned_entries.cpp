@@ -17,7 +17,7 @@ OwnershipVerdict ownership_of_entries(programs::Target target, const EntryStorag
   const Ownership of_entries(task, false, held);
   const auto doubt = of_entries.is_widened() ? of_entries.doubt({}) : std::nullopt;
   if (!doubt) return {};
-  OwnershipVerdict verdict = of_entries.on_paths(*doubt, {}, {});
+  OwnershipVerdict verdict = of_entries.on_paths(*doubt, settings.limits, {});
   if (!verdict.breaks_separation && !verdict.is_late && Ownership(task).doubt({}))
     verdict.premise.reset();
   return verdict;
@@ -34,6 +34,9 @@ std::optional<std::string> why_entries_may_be_shared(const ContainerClass& of,
       const auto target = member.is_excluded ? nullptr : member.target(code);
       if (!target && settings.budget.until(end).is_expired())
         return "the time was over before it was proved that it owns its entries";
+      if (!target && !member.is_excluded && (!member.flows || code == MemberCode::all))
+        return fmt::format("it is not proved that it owns its entries: {} cannot be analysed",
+                           member.method.substr(0, member.method.find('(')));
       if (!target || target->program.keeping.invariants.empty()) break;
       const OwnershipVerdict verdict =
           ownership_of_entries(*target, of.storage.value(), settings, end);

@@ -109,6 +109,10 @@ Footprint::Footprint(const programs::Target& target, const syntax::Roles& of_tar
     add_changing(reads);
     add_open(reads);
   } while (add_compared(read));
+  for (const FieldOf& f : roles.visible)
+    if (behind_user_field(f).open >= 0 &&
+        (f.first == program.statics || is_subclass(program, of, f.first)))
+      exposed = f;
   for (const auto& [f, depths] : depths_)
     if (f.first == program.statics && depths.changing >= 0)
       sentinels.push_back(syntax::field(program, f).type.resolved.of);
@@ -199,6 +203,12 @@ void Footprint::add_open(const Reads& reads) {
         (is_changing(f) ? roles.writers.at(f) == Writers::callers
                         : roles.unchecked.contains(f.first)))
       open_.insert(f.first);
+  for (const auto& [site, f] : reads)
+    if (const FieldOf& holder = site.first;
+        is_of_library(f) && matters(f) && roles.visible.contains(holder) &&
+        !roles.frozen.contains(holder) && holder.first != program.statics &&
+        !is_subclass(program, of, holder.first))
+      open_.insert(holder.first);
   for (const auto& [site, f] : reads) {
     const std::int8_t layer = std::max<std::int8_t>(site.second, 0);
     if (!matters(f) || (roles.frozen.contains(site.first) && layer == 0)) continue;
@@ -269,7 +279,8 @@ bool Footprint::has_any(ClassId c, const std::set<ClassId>& declaring) const {
 }
 
 bool Footprint::is_confined(const FieldOf& f) const {
-  return is_of_library(f) || (open_.contains(f.first) && !is_subclass(program, of, f.first));
+  return !exposed &&
+         (is_of_library(f) || (open_.contains(f.first) && !is_subclass(program, of, f.first)));
 }
 
 bool Footprint::is_container(ClassId c) const {

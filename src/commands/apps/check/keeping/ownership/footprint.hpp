@@ -69,6 +69,7 @@ class Footprint {
   bool asserts_result = false;
   std::vector<syntax::ClassId> sentinels{};    // the types of those static fields
   std::optional<syntax::FieldOf> inherited{};  // callers can write it by a method of a superclass
+  std::optional<syntax::FieldOf> exposed{};    // callers can read it, and it holds an open part
   std::optional<syntax::ExprId> unread{};      // a call that was not analysed, so all else is void
   std::set<syntax::ExprId> missing{};          // its body, if that is not lowered yet
 

@@ -30,9 +30,10 @@ constexpr task::Work kWorkOfOwnership = 1'000'000, kBriefWorkOfOwnership = 100'0
 constexpr std::uint64_t kStepsBeyondPath = 200'000;
 constexpr std::uint32_t kMostDepthOfOwnership = 3;
 
-/// The object itself has an unchecked mutator. That is said of the methods that hand out new objects, and Javalite has no others.
+/// The object itself has an unchecked mutator, or a public field holds an open part. That is said of the methods that hand out new
+/// objects, and Javalite has no others.
 bool lets_callers_write(const Footprint& footprint) {
-  return footprint.inherited &&
+  return (footprint.inherited || footprint.exposed) &&
          (footprint.asserts_result || !footprint.program.is_from_class_files());
 }
 
@@ -274,6 +275,11 @@ OwnershipVerdict Ownership::on_paths(Doubt doubt, const task::Limits& given,
       open(fmt::format("{}: heapsum does not know all that the invariant reads",
                        at(*footprint.unread)),
            false);
+      return all;
+    } else if (const auto& f = footprint.exposed; f && lets_callers_write(footprint)) {
+      open(fmt::format("{}: the public field {} gives callers a part that they could write",
+                       at(doubt.at), source_->field_name(f->first, f->second)),
+           true);
       return all;
     } else if (lets_callers_write(footprint)) {
       open(fmt::format("{}: the invariant reads a field of {}, which an inherited method writes "

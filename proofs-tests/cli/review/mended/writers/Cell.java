@@ -1,0 +1,3 @@
+public class Cell {
+    int value = 1;
+}

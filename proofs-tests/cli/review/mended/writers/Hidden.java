@@ -1,0 +1,11 @@
+public class Hidden {
+    private final Cell part = new Cell();
+
+    public int value() {
+        return part.value;
+    }
+
+    boolean repOK() {
+        return part != null && part.value > 0;
+    }
+}

@@ -1,0 +1,3 @@
+public class Stamp {
+    int value = 1;
+}
