@@ -114,6 +114,9 @@ void add_proofs_of_searched(const task::Task& task, const Beyond& beyond, Effort
   if (open.gaps.contains(missing_input)) return;
   if (!shown.any_size && effort == Effort::full && (!table.open().is_proved || excuses_null))
     prove_for_every_size(task, table, is_read_only ? KeptBy::effects : KeptBy::proof, shown);
+  // What the clock has left of this proof may close the table, but the report must not depend on the clock.
+  searched.is_late |= shown.any_size && !shown.is_of_any_size() &&
+                      task.settings.budget.until(task.deadline).is_expired();
   if (shown.by_size.of_invariants) table.add(*shown.by_size.of_invariants);
   if (!shown.any_size || (table.open().is_proved && !shown.is_of_any_size())) return;
   table.add(*shown.any_size);
