@@ -117,11 +117,13 @@ class Counters {
            (is_counter(factors.front()) || (at->op() >= Opcode::idiv && is_limit(factors.front())));
   }
 
-  /// The counter starts at a constant, and each step adds or subtracts 1.
+  /// The counter starts at a constant, and its only step adds or subtracts 1.
   bool visits_all_values(const Word& counter) {
+    if (!moves(counter, 1) && !moves(counter, -1)) return false;
     std::set<Def> all = counter.defs;
-    if (const auto step = computed_by(counter))
-      all.insert_range(code_.operands(*step).front().defs);
+    for (const Def def : counter.defs)
+      if (is_inside(def))
+        all.insert_range(code_.operands({loop_.in, static_cast<std::size_t>(def)}).front().defs);
     const auto is_start_or_unit_step = [&](Def def) {
       if (!is_inside(def)) return integer_constant(loop_.in, {.defs = {def}}).has_value();
       const Point at{loop_.in, static_cast<std::size_t>(def)};
@@ -129,8 +131,7 @@ class Counters {
                                               : integer_constant(at.in, code_.operands(at).back());
       return by == 1 || by == -1;
     };
-    return (moves(counter, 1) || moves(counter, -1)) &&
-           std::ranges::all_of(all, is_start_or_unit_step);
+    return all.size() == 2 && std::ranges::all_of(all, is_start_or_unit_step);
   }
 
   /// No counter gets beyond the end of its type.

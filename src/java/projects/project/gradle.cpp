@@ -145,6 +145,8 @@ std::optional<ScriptTokens> applied_script(const ScriptStatement& statement) {
   return ScriptTokens(from + 1, statement.tokens.end());
 }
 
+bool is_address(const ScriptToken& t) { return t.text.contains("://"); }
+
 enum class Statements : std::uint8_t { own, for_other_projects };
 
 void add_source_folders(const fs::path& script, Statements which, const fs::path& folder,
@@ -154,11 +156,14 @@ void add_source_folders(const fs::path& script, Statements which, const fs::path
     const bool is_for_folder =
         which == Statements::own ||
         mentions(statement.context, {"subprojects", "allprojects", "project"});
-    if (const auto other = applied_script(statement))
-      for (const fs::path& path :
-           FileExpressions(is_for_folder ? folder : root, root).evaluated(*other).paths)
+    if (const auto other = applied_script(statement)) {
+      const auto applied = FileExpressions(is_for_folder ? folder : root, root).evaluated(*other);
+      for (const fs::path& path : applied.paths)
         add_source_folders(path, is_for_folder ? Statements::own : which, folder, root, into,
                            applying);
+      if (is_for_folder && (!applied.is_whole || std::ranges::any_of(*other, is_address)))
+        into.gaps.push_back(unresolved_setting(script, statement));
+    }
     const auto value = new_source_folders(statement);
     if (!value || !is_for_folder) continue;
     const auto [paths, is_whole] = FileExpressions(folder, root).evaluated(*value);

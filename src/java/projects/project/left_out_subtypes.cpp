@@ -7,7 +7,9 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/analysis/code.hpp>
 #include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/projects/targets.hpp>
 
@@ -32,33 +34,61 @@ bool overrides_method_of(const syntax::Program& program, const syntax::Class& of
   });
 }
 
-/// All classes of the input give one answer to some cast or `instanceof` of that type, or the code asks for its class.
-bool has_one_sided_test(const syntax::Program& program, const syntax::Class& of) {
-  const auto has_type = [&](syntax::ExprId e) {
-    return program[e].type.kind == syntax::Type::Kind::object &&
-           &program[program[e].type.of] == &of;
+/// What the program asks about the class of an object that may be an input of one type.
+struct TypeTests {
+  bool asks_for_class = false;
+  /// The types of the casts and `instanceof`s to which all classes of the input give one answer, with that answer.
+  std::map<std::string_view, bool> one_sided{};
+};
+
+TypeTests type_tests_on(const Target& target, const syntax::Class& input) {
+  const syntax::Program& program = target.program;
+  const auto& names = java_of(target)->classes;
+  TypeTests all;
+  const auto type_of = [&](syntax::ExprId e) {
+    const syntax::Type type = program[e].type;
+    return type.kind == syntax::Type::Kind::object && std::ranges::contains(input.is_a, type.of)
+               ? &program[type.of]
+               : nullptr;
   };
-  const auto is_one_sided = [&](const auto* test) {
-    const auto passes = [&](syntax::ClassId c) { return is_subclass(program, c, test->of); };
-    return test != nullptr && has_type(test->object) && !std::ranges::contains(of.is_a, test->of) &&
-           (std::ranges::all_of(of.concrete, passes) || std::ranges::none_of(of.concrete, passes));
+  const auto add = [&](const auto* test) {
+    if (test == nullptr || type_of(test->object) == nullptr ||
+        std::ranges::contains(input.is_a, test->of) || !names.contains(program[test->of].name))
+      return;
+    const auto passing = static_cast<std::size_t>(std::ranges::count_if(
+        input.concrete, [&](syntax::ClassId c) { return is_subclass(program, c, test->of); }));
+    if (passing == 0 || passing == input.concrete.size())
+      all.one_sided.emplace(names.at(program[test->of].name), passing > 0);
   };
-  const auto asks_for_class = [&](const syntax::Invoke* call) {
-    return call != nullptr && lower::may_be_lowered_as("getClass", program[call->target].name) &&
-           (call->of_class ? std::ranges::any_of(call->arguments, has_type)
-                           : has_type(call->object));
+  // The JDK calls getClass on many objects, but has none of the user's classes to compare it with.
+  const auto asks_for_class = [&](const syntax::Method& in, const syntax::Invoke* call) {
+    if (call == nullptr) return false;
+    const auto is = [&](std::string_view name) {
+      return lower::may_be_lowered_as(name, program[call->target].name);
+    };
+    const auto is_meant = [&](syntax::ExprId e) {
+      return in.is_library && is("getClass") ? type_of(e) == &input : type_of(e) != nullptr;
+    };
+    return (is("getClass") || is("isInstance") || is("cast")) &&
+           (std::ranges::any_of(call->arguments, is_meant) ||
+            (!call->of_class && is_meant(call->object)));
   };
-  return std::ranges::any_of(program.exprs, [&](const syntax::Expr& e) {
-    return is_one_sided(std::get_if<syntax::Cast>(&e.node)) ||
-           is_one_sided(std::get_if<syntax::InstanceOf>(&e.node)) ||
-           asks_for_class(std::get_if<syntax::Invoke>(&e.node));
-  });
+  for (const syntax::Method& m : program.methods) {
+    if (m.kind == syntax::Method::Kind::abstract) continue;
+    for (const syntax::ExprId e : syntax::subexpressions(program, m.body)) {
+      add(std::get_if<syntax::Cast>(&program[e].node));
+      add(std::get_if<syntax::InstanceOf>(&program[e].node));
+      all.asks_for_class |= asks_for_class(m, std::get_if<syntax::Invoke>(&program[e].node));
+    }
+  }
+  return all;
 }
 
 }  // namespace
 
 LeftOutSubtypes::LeftOutSubtypes(classfile::ClassPath& classes,
-                                 const std::vector<std::string>& names) {
+                                 const std::vector<std::string>& names)
+    : classes_(classes) {
   for (const std::string& name : names) {
     const auto found = classes.find(name);
     if (!found || found.value() == nullptr) continue;
@@ -94,11 +124,19 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
                                                  const std::vector<std::string>& offered) const {
   const lower::JavaNames& names = *java_of(target);
   const std::set<std::string_view> lowered(std::from_range, names.classes | std::views::values);
+  classfile::Hierarchy hierarchy(classes_, analysis::no_built_in);
   std::vector<std::string> all;
   for (const syntax::Class* input : input_types(target.program, names)) {
     const auto name = names.classes.find(input->name);
     if (name == names.classes.end()) continue;
-    const bool is_tested = has_one_sided_test(target.program, *input);
+    if (!by_supertype_.contains(name->second)) continue;
+    const TypeTests tests = type_tests_on(target, *input);
+    const auto is_told_apart = [&](const classfile::ClassFile& subtype) {
+      return tests.asks_for_class || std::ranges::any_of(tests.one_sided, [&](const auto& test) {
+               return hierarchy.is_below(std::string(subtype.name), std::string(test.first)) !=
+                      test.second;
+             });
+    };
     std::set<std::string_view> seen = lowered;
     std::set<std::string> overriding;
     for (std::vector<std::string_view> pending{name->second}; !pending.empty();) {
@@ -108,7 +146,7 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
         if (!seen.insert(subtype->name).second) continue;
         pending.push_back(subtype->name);
         if (!std::ranges::contains(offered, subtype->name) &&
-            (is_tested || has_other_method(target, *input, *subtype)))
+            (is_told_apart(*subtype) || has_other_method(target, *input, *subtype)))
           overriding.insert(classfile::java_name(subtype->name));
       }
     }

@@ -26,6 +26,7 @@ class LeftOutSubtypes {
   [[nodiscard]] bool has_other_method(const Target& target, const syntax::Class& input,
                                       const classfile::ClassFile& subtype) const;
 
+  classfile::ClassPath& classes_;
   std::map<const classfile::ClassFile*, const classfile::ClassFile*> superclasses_{};
   std::multimap<std::string, const classfile::ClassFile*, std::less<>> by_supertype_{};
 };

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 /** One gauge can erase the cells of another. */
 public class Gauge {
     public final int[] marks = {1};

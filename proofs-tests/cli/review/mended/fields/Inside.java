@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 /** The box with the public array never leaves. */
 public class Inside {
     public static final class Box {

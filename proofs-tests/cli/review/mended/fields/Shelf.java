@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 /** The array leaves in a box. */
 public class Shelf {
     public static final class Box {

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 /** The checker reads only the length of the public array. */
 public class Width {
     public final int[] cells = new int[4];

@@ -35,6 +35,10 @@ def all = files(sourceSets.main.java.srcDirs)" >root/a/build.gradle ;;
   braced) unbuilt_extra build.gradle "if (project.name == 'a') { sourceSets.main.java.srcDir 'extra' }" ;;
   passed) unbuilt_extra build.gradle.kts 'sourceSets.named("main", { java.srcDir("extra") })' ;;
   script) unbuilt_extra build.gradle "apply from: 'folders.gradle'" && echo "sourceSets.main.java.srcDir 'extra'" >root/a/folders.gradle ;;
+  variable) unbuilt_extra build.gradle "def scripts = \"\$rootDir/a\"
+apply from: \"\$scripts/folders.gradle\"" && echo "sourceSets.main.java.srcDir 'extra'" >root/a/folders.gradle ;;
+  remote) unbuilt_extra build.gradle "apply from: 'https://example.invalid/folders.gradle'" ;;
+  harmless) gradle settings.gradle '' && echo "apply from: 'tasks.gradle'" >root/a/build.gradle && echo "task hello {}" >root/a/tasks.gradle ;;
   block) gradle settings.gradle "apply { from 'modules.gradle' }" && echo "includeFlat 'b'" >root/modules.gradle && built_beside ;;
   guarded) gradle settings.gradle "if (file('modules.gradle').exists()) apply from: 'modules.gradle'" && echo "includeFlat 'b'" >root/modules.gradle && built_beside ;;
 esac

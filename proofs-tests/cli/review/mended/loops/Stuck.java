@@ -52,4 +52,17 @@ public class Stuck {
     }
     return sum;
   }
+  public static int twice() {
+    int sum = 0;
+    for (int i = 0; i != 7; i++) sum += i++;
+    return sum;
+  }
+  public static int down() {
+    int sum = 0;
+    for (int i = 7; i != 0; i--) {
+      i--;
+      sum++;
+    }
+    return sum;
+  }
 }

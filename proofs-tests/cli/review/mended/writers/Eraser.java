@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 public class Eraser {
     public static void erase(Cell cell) {
         cell.value = 0;

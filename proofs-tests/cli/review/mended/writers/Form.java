@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 public class Form {
     public static final class Line {
         int value = 1;

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 /** A second class of this file writes the part. */
 public class Joint {
     private final Pin pin = new Pin();

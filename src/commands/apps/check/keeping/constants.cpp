@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/analysis/jdk.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/classfile/descriptor.hpp>
 #include <heapsum/lower/origin.hpp>
@@ -15,6 +16,7 @@
 #include <heapsum/task/desk.hpp>
 
 #include "ownership/ownership.hpp"
+#include "ownership/parts.hpp"
 #include "structure.hpp"
 #include "variant.hpp"
 
@@ -31,40 +33,76 @@ bool is_shared_static(const classfile::Field& f) {
   return f.flags.is_static() && !f.flags.is_private() && f.type.is_reference();
 }
 
-/// The initializer of the class calls a private constructor of the checked one, and the class has a static field that callers can read.
-bool may_publish_constant(const classfile::ClassFile& c, const classfile::ClassFile& checked) {
-  const auto calls_private_constructor = [&](const classfile::Instruction& i) {
-    return i.opcode == classfile::Opcode::invokespecial &&
-           called(c, i).owner.name == checked.name &&
-           std::ranges::any_of(checked.methods, [&](const classfile::Method& m) {
-             return m.name == called(c, i).name && m.descriptor == called(c, i).descriptor &&
-                    (m.flags.is_private() || m.flags.is_synthetic());
-           });
-  };
-  return std::ranges::any_of(c.fields, is_shared_static) &&
-         std::ranges::any_of(c.methods, [&](const classfile::Method& m) {
-           return m.name == "<clinit>" && m.code &&
-                  std::ranges::any_of(m.code->instructions, calls_private_constructor);
-         });
-}
-
 const classfile::ClassFile* file_named(classfile::ClassPath& classes, std::string_view name) {
   const auto file = classes.find(std::string(name));
   return file ? file.value() : nullptr;
+}
+
+/// The class has a static field that callers can read, and its initializer may get an object of the checked class that no checked
+/// method has made or returned.
+bool may_publish_constant(classfile::ClassPath& classes, const classfile::ClassFile& nested,
+                          const classfile::ClassFile& checked) {
+  using classfile::Opcode;
+  if (std::ranges::none_of(nested.fields, is_shared_static)) return false;
+  const std::string nest = classfile::top_level(std::string(checked.name));
+  semantics::BreadthFirst<std::pair<const classfile::ClassFile*, const classfile::Method*>> code;
+  for (const classfile::Method& m : nested.methods)
+    if (m.name == "<clinit>") code.reach({&nested, &m});
+  bool gets_object = false;
+  const auto see_call = [&](const classfile::MethodRef& call) {
+    const classfile::ClassFile* owner = file_named(classes, call.owner.name);
+    if (owner == nullptr || classfile::top_level(std::string(owner->name)) != nest) return;
+    for (const classfile::Method& m : owner->methods)
+      if (m.name == call.name && m.descriptor == call.descriptor &&
+          (owner != &checked || m.flags.is_private() || m.flags.is_synthetic())) {
+        gets_object |= owner == &checked && m.name == "<init>";
+        code.reach({owner, &m});
+      }
+  };
+  const auto is_private_constant = [&](const classfile::FieldRef& read) {
+    return read.owner.name == checked.name &&
+           std::ranges::any_of(checked.fields, [&](const classfile::Field& f) {
+             return f.name == read.name && f.flags.is_private() && f.type.is_reference() &&
+                    !analysis::is_value_class(f.type.class_name);
+           });
+  };
+  code.walk([&](const auto& place, std::size_t) {
+    const auto [file, method] = place;
+    if (!method->code) return;
+    for (const classfile::Instruction& i : method->code->instructions)
+      if (classfile::is_call(i.opcode) && i.opcode != Opcode::invokedynamic)
+        see_call(called(*file, i));
+      else if (i.opcode == Opcode::getstatic)
+        gets_object |= is_private_constant(field_of(*file, i));
+      else if (i.opcode == Opcode::putfield)
+        gets_object |= field_of(*file, i).owner.name == checked.name;
+  });
+  return gets_object;
 }
 
 /// Runs the initializers alone, and then one invariant on each object of its class that they leave within the reach of callers.
 class Constants {
  public:
   Constants(const task::Task& task, syntax::MethodId invariant, syntax::ClassId of)
-      : of_(of), variant_(task.target), task_(prepared(task, invariant)), desk_(task_) {}
+      : of_(of),
+        visible_(task.target.front_end()->roles().visible),
+        variant_(task.target),
+        task_(prepared(task, invariant)),
+        desk_(task_) {}
 
   enum class Found : std::uint8_t { valid, invalid, undecided };
 
   Found behind(syntax::FieldSlot slot) {
     if (!is_initialized_) initialize();
-    if (!end_) return Found::undecided;
-    const semantics::Heap& heap = end_->heap;
+    for (const Config& end : ends_)
+      if (const Found found = behind(slot, end); found != Found::valid) return found;
+    return ends_.empty() ? Found::undecided : Found::valid;
+  }
+
+ private:
+  /// What a constant holds is its own part, unless that is in a public field.
+  Found behind(syntax::FieldSlot slot, const Config& end) {
+    const semantics::Heap& heap = end.heap;
     semantics::BreadthFirst<Location> objects;
     const auto reach = [&](const semantics::Value& value) {
       if (const Location l = object_in(value); l.is_object()) objects.reach(l);
@@ -73,16 +111,14 @@ class Constants {
     Found found = Found::valid;
     objects.walk([&](Location l, std::size_t) {
       if (found != Found::valid) return;
-      // What a constant holds is its own part.
-      if (is_subclass(task_.program(), heap[l].of, of_))
-        found = asserted_of(l);
-      else
-        for (std::size_t i = 0; i < heap[l].fields.size(); ++i) reach(heap[l].fields[i]);
+      const bool is_constant = is_subclass(task_.program(), heap[l].of, of_);
+      if (is_constant) found = asserted_of(l, end);
+      for (const HeapEdge& edge : edges_of(task_.program(), heap, l))
+        if (!is_constant || visible_.contains(edge.field)) reach(heap[l].fields[edge.slot.index()]);
     });
     return found;
   }
 
- private:
   task::Task prepared(const task::Task& task, syntax::MethodId invariant) {
     syntax::Program& program = variant_.target.program;
     program = syntax::without_assumptions(syntax::without_keeping(std::move(program)));
@@ -103,14 +139,12 @@ class Constants {
     is_initialized_ = true;
     explore::Hooks hooks;
     hooks.on_path = [&](std::uint64_t, const Config& c) {
-      if (!end_ && c.outcome().kind == semantics::OutcomeKind::returned) end_ = c;
+      if (c.outcome().kind == semantics::OutcomeKind::returned) ends_.push_back(c);
     };
-    hooks.is_enough = [&](const explore::Result&) { return end_.has_value(); };
-    desk_.search(desk_.budget(), hooks, {});
+    if (desk_.search(desk_.budget(), hooks, {}).stop != explore::Stop::finished) ends_.clear();
   }
 
-  Found asserted_of(Location object) {
-    Config c = end_.value();
+  Found asserted_of(Location object, Config c) {
     c.kont = {};
     c.env = semantics::Environment(1);
     c.env.put(syntax::LocalSlot(0U), semantics::Reference(object));
@@ -127,12 +161,13 @@ class Constants {
   }
 
   syntax::ClassId of_;
+  std::set<syntax::FieldOf> visible_;
   Variant variant_;
   syntax::ExprId assertion_{};
   task::Task task_;
   task::Desk desk_;
   bool is_initialized_ = false;
-  std::optional<Config> end_;
+  std::vector<Config> ends_;
 };
 
 /// Returns the static fields that initializers fill, and that callers can read.
@@ -155,18 +190,6 @@ std::vector<std::pair<syntax::FieldSlot, std::string>> published_fields(
   return all;
 }
 
-/// Some initializer may make an object of the class.
-bool are_made_by_initializers(const programs::Target& target, syntax::ClassId of) {
-  const syntax::Program& program = target.program;
-  const syntax::CallGraph graph(program);
-  return std::ranges::any_of(target.front_end()->roles().initializers, [&](syntax::MethodId m) {
-    return std::ranges::any_of(graph.code(program[m].body), [&](syntax::ExprId e) {
-      const auto* made = std::get_if<syntax::New>(&program[e].node);
-      return made != nullptr && is_subclass(program, made->of, of);
-    });
-  });
-}
-
 /// The program of a method does not have the initializer of a nested class that it does not use.
 std::optional<std::string> nested_class_with_constant(const programs::Target& target,
                                                       classfile::ClassPath& classes) {
@@ -175,7 +198,7 @@ std::optional<std::string> nested_class_with_constant(const programs::Target& ta
   for (const classfile::InnerClass& nested : checked->inner_classes)
     if (const classfile::ClassFile* c = file_named(classes, nested.inner);
         c != nullptr && c != checked && !nested.flags.is_private() &&
-        may_publish_constant(*c, *checked))
+        may_publish_constant(classes, *c, *checked))
       return classfile::java_name(nested.inner);
   return {};
 }
@@ -199,7 +222,7 @@ std::optional<verdict::Premise> premise_of_constants(const task::Task& task,
     const bool is_static = m.kind == syntax::Method::Kind::of_class;
     if (fields.empty() || m.parameters.size() != (is_static ? 1 : 0)) continue;
     const syntax::ClassId of = is_static ? m.parameters[0].type.resolved.of : m.owner;
-    if (!are_made_by_initializers(task.target, of)) continue;
+    if (!are_made_by_initializers(program, task.target.front_end()->roles(), of)) continue;
     Constants constants(task, invariant, of);
     for (const auto& [slot, name] : fields)
       if (const Constants::Found found = constants.behind(slot); found != Constants::Found::valid)

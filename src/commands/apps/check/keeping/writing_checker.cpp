@@ -15,13 +15,18 @@ namespace heapsum::check {
 
 namespace {
 
-/// Finds the fields that the checkers write in objects which they have not made themselves.
+/// Finds the fields that the checkers write in objects which they have not made themselves. A write to an object of the JDK in a
+/// static field counts as one of that field, since other objects have the same class.
 class CheckerWrites final : ValueFlow {
  public:
   CheckerWrites(const programs::Target& target, const syntax::Roles& roles)
       : ValueFlow(target, roles) {}
 
-  std::set<syntax::FieldOf> all() && {
+  struct Found {
+    std::set<syntax::FieldOf> fields, behind_statics;
+  };
+
+  Found all() && {
     for (const syntax::MethodId m : syntax::invariant_methods(program_)) {
       std::vector operands{typed(kInput, {syntax::Type::Kind::object, program_[m].owner})};
       for (const syntax::Parameter& p : program_[m].parameters)
@@ -38,14 +43,17 @@ class CheckerWrites final : ValueFlow {
  private:
   static constexpr AbstractObject kInput{AbstractObject::Kind::foreign};
 
-  AbstractObjects loaded(const AbstractObject& /*holder*/, const syntax::FieldOf& /*f*/,
+  AbstractObjects loaded(const AbstractObject& holder, const syntax::FieldOf& f,
                          syntax::Type type) override {
-    return typed(kInput, type);
+    return typed(is_of_jdk(f) ? holder : kInput, type);
   }
-  /// An object of the JDK in a static field, such as a logger, is not a part of the object.
-  AbstractObjects loaded_static(const syntax::FieldOf& /*f*/, syntax::Type type) override {
-    return type.is_reference() && roles_.library.contains(type.of) ? AbstractObjects{}
-                                                                   : typed(kInput, type);
+  AbstractObjects loaded_static(const syntax::FieldOf& f, syntax::Type type) override {
+    const AbstractObject in_field{AbstractObject::Kind::shared,
+                                  static_cast<std::uint32_t>(f.second.index())};
+    return typed(type.is_reference() && roles_.library.contains(type.of) ? in_field : kInput, type);
+  }
+  [[nodiscard]] bool is_of_jdk(const syntax::FieldOf& f) const {
+    return f == syntax::kElements || roles_.library.contains(f.first);
   }
   /// A collection of the JDK stores its views in itself.
   [[nodiscard]] bool holds_view(const syntax::FieldOf& f) const {
@@ -55,13 +63,17 @@ class CheckerWrites final : ValueFlow {
   }
   void stored(syntax::ExprId /*at*/, const AbstractObject* holder, const syntax::FieldOf& f,
               const AbstractObjects& /*value*/) override {
-    if (f == syntax::kElements ? holder != nullptr && syntax::is_array(program_, holder->type)
-                               : !holds_view(f))
-      found_.insert(f);
+    if (f == syntax::kElements ? holder == nullptr || !syntax::is_array(program_, holder->type)
+                               : holds_view(f))
+      return;
+    if (holder != nullptr && holder->kind == AbstractObject::Kind::shared && is_of_jdk(f))
+      found_.behind_statics.emplace(program_.statics.value(), syntax::FieldSlot(holder->number));
+    else
+      found_.fields.insert(f);
   }
   void given_away(syntax::ExprId /*at*/, const AbstractObjects& /*objects*/) override {}
 
-  std::set<syntax::FieldOf> found_;
+  Found found_;
 };
 
 /// A method may run the checker itself, as in an assertion. What that reads does not count.
@@ -131,7 +143,18 @@ std::optional<verdict::Premise> premise_of_writing_checker(const task::Task& tas
   const std::set writes = syntax::field_use(program, all).writes;
   const syntax::FieldUse of_checker = syntax::field_use(program, own);
   const std::set of_method = reads_of_method(program, roles);
-  for (const syntax::FieldOf& f : CheckerWrites(target, roles).all()) {
+  const auto premise_on = [](const std::string& written_part) {
+    return verdict::Premise{
+        .sentence = fmt::format(
+            "the invariant writes {}, which is read afterwards; let it use a local variable",
+            written_part),
+        .is_of_inputs = true};
+  };
+  const auto [fields, behind_statics] = CheckerWrites(target, roles).all();
+  for (const syntax::FieldOf& f : behind_statics)
+    if (of_method.contains(f) && !leaves_valid_inputs_alone(target))
+      return premise_on(source->field_name(f.first, f.second));
+  for (const syntax::FieldOf& f : fields) {
     const bool is_cell = f == syntax::kElements;
     if (!writes.contains(f) || (!is_cell && program[f.first].is_stream)) continue;
     // The asserted checker sees the write too.
@@ -139,11 +162,7 @@ std::optional<verdict::Premise> premise_of_writing_checker(const task::Task& tas
                                !is_counter(program, roles, own, f);
     if ((!of_method.contains(f) && !is_read_again) || leaves_valid_inputs_alone(target)) continue;
     if (of_method.contains(f) || !is_mark(task, own, f))
-      return verdict::Premise{
-          .sentence = fmt::format("the invariant writes {}, which is read afterwards; let it use a "
-                                  "local variable",
-                                  is_cell ? "an array" : source->field_name(f.first, f.second)),
-          .is_of_inputs = true};
+      return premise_on(is_cell ? "an array" : source->field_name(f.first, f.second));
   }
   return {};
 }

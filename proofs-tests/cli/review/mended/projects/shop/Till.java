@@ -33,4 +33,18 @@ public class Till {
   public static int price(Item item) { return item == null ? 0 : item.price; }
 
   public static boolean isSpecial(Item item) { return item instanceof Special; }
+
+  public static int helped(Item item) { return 100 / (isMarked(item) ? 0 : 1); }
+
+  private static boolean isMarked(Object o) { return o instanceof Special; }
+
+  public static int reflected(Item item) { return 100 / (Special.class.isInstance(item) ? 0 : 1); }
+
+  public static int plain(Item item) { return item == null ? 0 : 100 / (isPlain(item) ? 1 : 0); }
+
+  private static boolean isPlain(Object o) { return o.getClass() == Item.class; }
+
+  public static int unrelated(Item item) { return 100 / (isCard(item) ? 0 : 1); }
+
+  private static boolean isCard(Object o) { return o instanceof Card; }
 }

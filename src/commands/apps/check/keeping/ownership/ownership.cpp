@@ -31,10 +31,11 @@ constexpr std::uint64_t kStepsBeyondPath = 200'000;
 constexpr std::uint32_t kMostDepthOfOwnership = 3;
 
 /// The object itself has an unchecked mutator, or a public field holds an open part. That is said of the methods that hand out new
-/// objects, and Javalite has no others.
+/// objects. It is said of all methods if an initializer makes some, and in Javalite.
 bool lets_callers_write(const Footprint& footprint) {
   return (footprint.inherited || footprint.exposed) &&
-         (footprint.asserts_result || !footprint.program.is_from_class_files());
+         (footprint.asserts_result || !footprint.program.is_from_class_files() ||
+          are_made_by_initializers(footprint.program, footprint.roles, footprint.of));
 }
 
 task::Task lazily_within(const task::Task& task, const programs::Target& target,
