@@ -12,6 +12,7 @@
 #include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/projects/targets.hpp>
+#include <heapsum/syntax/reach.hpp>
 
 #include "input_types.hpp"
 
