@@ -52,16 +52,16 @@ public class Stuck {
     }
     return sum;
   }
-  public static int twice() {
+  public static int twice(int n) {
     int sum = 0;
-    for (int i = 0; i != 7; i++) sum += i++;
+    for (int i = 0; i != 7; i++) sum += i++ % (n | 1);
     return sum;
   }
-  public static int down() {
+  public static int down(int n) {
     int sum = 0;
     for (int i = 7; i != 0; i--) {
       i--;
-      sum++;
+      sum += i % (n | 1);
     }
     return sum;
   }
