@@ -52,9 +52,12 @@ class Counters {
     const std::size_t relation =
         offset(jump.op() < Opcode::if_icmpeq ? Opcode::ifeq : Opcode::if_icmpeq, jump.op());
     const auto [left, right] = compared_by(jump);
+    const auto meets = [&](const Word& counter, const Word& other) {
+      return (other.defs.empty() || integer_constant(loop_.in, other)) &&
+             visits_all_values(counter);
+    };
     if (relation < 2)
-      return (relation == 1) == falls_out && visits_all_values(left) &&
-             (right.defs.empty() || integer_constant(loop_.in, right));
+      return (relation == 1) == falls_out && (meets(left, right) || meets(right, left));
     const bool jumps_if_less = relation == 2 || relation == 5;
     const int direction = jumps_if_less == falls_out ? 1 : -1;
     const auto approaches = [&](const Word& counter, int towards, const Word& other) {
@@ -117,21 +120,22 @@ class Counters {
            (is_counter(factors.front()) || (at->op() >= Opcode::idiv && is_limit(factors.front())));
   }
 
-  /// The counter starts at a constant, and its only step adds or subtracts 1.
+  /// The counter starts at a constant, and each step adds 1 to, or subtracts 1 from, the value with which the iteration began.
   bool visits_all_values(const Word& counter) {
-    if (!moves(counter, 1) && !moves(counter, -1)) return false;
-    std::set<Def> all = counter.defs;
-    for (const Def def : counter.defs)
-      if (is_inside(def))
-        all.insert_range(code_.operands({loop_.in, static_cast<std::size_t>(def)}).front().defs);
+    const auto step = std::ranges::find_if(counter.defs, [&](Def def) { return is_inside(def); });
+    if (step == counter.defs.end() || (!moves(counter, 1) && !moves(counter, -1))) return false;
+    const auto before = [&](Def def) -> const std::set<Def>& {
+      return code_.operands({loop_.in, static_cast<std::size_t>(def)}).front().defs;
+    };
+    const std::set<Def>& at_head = before(*step);
     const auto is_start_or_unit_step = [&](Def def) {
       if (!is_inside(def)) return integer_constant(loop_.in, {.defs = {def}}).has_value();
       const Point at{loop_.in, static_cast<std::size_t>(def)};
       const auto by = at.op() == Opcode::iinc ? step_of(at)
                                               : integer_constant(at.in, code_.operands(at).back());
-      return by == 1 || by == -1;
+      return (by == 1 || by == -1) && before(def) == at_head;
     };
-    return all.size() == 2 && std::ranges::all_of(all, is_start_or_unit_step);
+    return std::ranges::all_of(at_head, is_start_or_unit_step);
   }
 
   /// No counter gets beyond the end of its type.

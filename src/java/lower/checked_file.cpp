@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/analysis/jdk.hpp>
+
 namespace heapsum::lower {
 namespace {
 
@@ -111,13 +113,30 @@ void CheckedFile::add_writers(JavaNames& names) {
     }
     if (f->flags.is_public() && code_.is_nameable(k)) names.for_keeps.visible.insert(key);
     if (f->type.is_reference() && !classfile::is_of_the_runtime(k.name) &&
-        world_.assumed.of({k.name, &*f}).is_immutable)
+        (world_.assumed.of({k.name, &*f}).is_immutable || is_immutable_constant(*f)))
       names.for_keeps.frozen.insert(key);
     for (const Point& at : code_.accesses(*f))
       if (is_store(at) && !initializes(at))
         (is_unchecked_write(at, k) ? names.for_keeps.mutated_elsewhere : names.for_keeps.written)
             .insert(key);
   }
+}
+
+/// The field is final, and each store to it takes a new immutable collection.
+bool CheckedFile::is_immutable_constant(const classfile::Field& f) {
+  const auto makes_one = [](const Point& at) {
+    if (at.op() != Opcode::invokestatic) return false;
+    const classfile::MethodRef& call = at.called();
+    return analysis::is_in(call.owner.name, "java/util/", "List Set Map") ||
+           (call.owner.name == "java/util/Collections" &&
+            analysis::is_in(call.name, "", "singleton* empty*"));
+  };
+  return f.flags.is_final() && std::ranges::all_of(code_.accesses(f), [&](const Point& at) {
+           return !is_store(at) ||
+                  std::ranges::all_of(code_.operands(at).back().defs, [&](analysis::Def def) {
+                    return def >= 0 && makes_one(at.def(def));
+                  });
+         });
 }
 
 /// A field of a part may be written by any code. One of the checked object itself is written only through its own methods.

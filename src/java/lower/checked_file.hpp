@@ -29,6 +29,7 @@ class CheckedFile {
   [[nodiscard]] bool is_checked(const classfile::ClassFile& c) const;
   std::vector<std::string> classes_for(const Start& start, const JavaNames& names);
   bool initializes(const analysis::Point& store);
+  bool is_immutable_constant(const classfile::Field& f);
   bool is_unchecked_write(const analysis::Point& store, const Klass& declaring);
 
   World& world_;

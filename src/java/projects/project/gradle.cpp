@@ -68,8 +68,9 @@ class FileExpressions {
 
  private:
   [[nodiscard]] std::optional<fs::path> path_of(std::string_view text, fs::path base) const {
-    for (const std::string_view name : {"projectDir", "project.projectDir", "rootDir",
-                                        "settingsDir", "project.rootDir", "rootProject.projectDir"})
+    for (const std::string_view name :
+         {"projectDir", "project.projectDir", "rootDir", "settingsDir", "project.rootDir",
+          "rootProject.projectDir", "rootProject.rootDir"})
       for (const std::string& start : {fmt::format("${}/", name), fmt::format("${{{}}}/", name)})
         if (text.starts_with(start)) {
           text.remove_prefix(start.size());
@@ -139,13 +140,18 @@ bool is_build_output(ScriptTokens value) {
 std::optional<ScriptTokens> applied_script(const ScriptStatement& statement) {
   const auto from = std::ranges::find(statement.tokens, "from", &ScriptToken::text);
   const ScriptTokens before(statement.tokens.begin(), from);
-  const bool is_in_block =
-      before.empty() && !statement.context.empty() && statement.context.back().text == "apply";
+  // Kotlin has a function of that name for every object.
+  const ScriptTokens head = statement.context;
+  const bool is_in_block = before.empty() && !head.empty() && head.back().text == "apply" &&
+                           (head.size() == 1 || head[head.size() - 2].text != ".");
   if (from == statement.tokens.end() || (!is_in_block && !mentions(before, {"apply"}))) return {};
   return ScriptTokens(from + 1, statement.tokens.end());
 }
 
-bool is_address(const ScriptToken& t) { return t.text.contains("://"); }
+bool is_file(const fs::path& path) {
+  std::error_code missing;
+  return fs::is_regular_file(path, missing);
+}
 
 enum class Statements : std::uint8_t { own, for_other_projects };
 
@@ -155,14 +161,17 @@ void add_source_folders(const fs::path& script, Statements which, const fs::path
   for (const ScriptStatement& statement : statements_of_script(script)) {
     const bool is_for_folder =
         which == Statements::own ||
-        mentions(statement.context, {"subprojects", "allprojects", "project"});
+        mentions(statement.context, {"subprojects", "allprojects", "project", "configure"});
     if (const auto other = applied_script(statement)) {
       const auto applied = FileExpressions(is_for_folder ? folder : root, root).evaluated(*other);
       for (const fs::path& path : applied.paths)
         add_source_folders(path, is_for_folder ? Statements::own : which, folder, root, into,
                            applying);
-      if (is_for_folder && (!applied.is_whole || std::ranges::any_of(*other, is_address)))
-        into.gaps.push_back(unresolved_setting(script, statement));
+      if (is_for_folder && (!applied.is_whole || !std::ranges::all_of(applied.paths, is_file)))
+        into.gaps.push_back(
+            {kGradleBuild,
+             fmt::format("{}:{} applies a script that heapsum cannot find, so code may be missing",
+                         script.lexically_normal().string(), statement.line)});
     }
     const auto value = new_source_folders(statement);
     if (!value || !is_for_folder) continue;
@@ -213,9 +222,7 @@ class SettingsReader {
 
   bool apply(ScriptTokens value) {
     const auto [paths, is_whole] = files_.evaluated(value);
-    std::error_code missing;
-    if (!is_whole || paths.size() != 1 || !fs::is_regular_file(paths.front(), missing))
-      return false;
+    if (!is_whole || paths.size() != 1 || !is_file(paths.front())) return false;
     add_script(paths.front());
     return true;
   }

@@ -38,48 +38,46 @@ bool overrides_method_of(const syntax::Program& program, const syntax::Class& of
 /// What the program asks about the class of an object that may be an input of one type.
 struct TypeTests {
   bool asks_for_class = false;
-  /// The types of the casts and `instanceof`s to which all classes of the input give one answer, with that answer.
-  std::map<std::string_view, bool> one_sided{};
+  std::map<syntax::ClassId, std::string> types{};  // of casts, `instanceof`s and handlers
 };
 
+/// The JDK's code tests many objects, so only its tests of that very type count.
 TypeTests type_tests_on(const Target& target, const syntax::Class& input) {
   const syntax::Program& program = target.program;
   const auto& names = java_of(target)->classes;
   TypeTests all;
-  const auto type_of = [&](syntax::ExprId e) {
-    const syntax::Type type = program[e].type;
-    return type.kind == syntax::Type::Kind::object && std::ranges::contains(input.is_a, type.of)
-               ? &program[type.of]
-               : nullptr;
-  };
-  const auto add = [&](const auto* test) {
-    if (test == nullptr || type_of(test->object) == nullptr ||
-        std::ranges::contains(input.is_a, test->of) || !names.contains(program[test->of].name))
-      return;
-    const auto passing = static_cast<std::size_t>(std::ranges::count_if(
-        input.concrete, [&](syntax::ClassId c) { return is_subclass(program, c, test->of); }));
-    if (passing == 0 || passing == input.concrete.size())
-      all.one_sided.emplace(names.at(program[test->of].name), passing > 0);
-  };
-  // The JDK calls getClass on many objects, but has none of the user's classes to compare it with.
-  const auto asks_for_class = [&](const syntax::Method& in, const syntax::Invoke* call) {
-    if (call == nullptr) return false;
-    const auto is = [&](std::string_view name) {
-      return lower::may_be_lowered_as(name, program[call->target].name);
-    };
-    const auto is_meant = [&](syntax::ExprId e) {
-      return in.is_library && is("getClass") ? type_of(e) == &input : type_of(e) != nullptr;
-    };
-    return (is("getClass") || is("isInstance") || is("cast")) &&
-           (std::ranges::any_of(call->arguments, is_meant) ||
-            (!call->of_class && is_meant(call->object)));
+  const auto add = [&](syntax::ClassId type) {
+    if (const auto name = names.find(program[type].name);
+        name != names.end() && !std::ranges::contains(input.is_a, type))
+      all.types.emplace(type, name->second);
   };
   for (const syntax::Method& m : program.methods) {
     if (m.kind == syntax::Method::Kind::abstract) continue;
+    const auto may_be_input = [&](syntax::ExprId e) {
+      const syntax::Type type = program[e].type;
+      return type.kind == syntax::Type::Kind::object &&
+             (m.is_library ? &program[type.of] == &input
+                           : std::ranges::contains(input.is_a, type.of));
+    };
+    const auto asks_for_class = [&](const syntax::Invoke& call) {
+      const syntax::Method& called = program[call.target];
+      const auto is_called = [&](std::string_view name) {
+        return called.is_library && lower::may_be_lowered_as(name, called.name);
+      };
+      return (is_called("getClass") || is_called("isInstance") || is_called("cast")) &&
+             (std::ranges::any_of(call.arguments, may_be_input) ||
+              (!call.of_class && may_be_input(call.object)));
+    };
     for (const syntax::ExprId e : syntax::subexpressions(program, m.body)) {
-      add(std::get_if<syntax::Cast>(&program[e].node));
-      add(std::get_if<syntax::InstanceOf>(&program[e].node));
-      all.asks_for_class |= asks_for_class(m, std::get_if<syntax::Invoke>(&program[e].node));
+      const syntax::Node& node = program[e].node;
+      if (const auto* cast = std::get_if<syntax::Cast>(&node); cast && may_be_input(cast->object))
+        add(cast->of);
+      if (const auto* is = std::get_if<syntax::InstanceOf>(&node); is && may_be_input(is->object))
+        add(is->of);
+      if (const auto* guarded = std::get_if<syntax::Try>(&node); guarded && !m.is_library)
+        for (const syntax::Catch& handler : guarded->handlers) add(handler.of);
+      if (const auto* call = std::get_if<syntax::Invoke>(&node))
+        all.asks_for_class |= asks_for_class(*call);
     }
   }
   return all;
@@ -130,24 +128,36 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
   for (const syntax::Class* input : input_types(target.program, names)) {
     const auto name = names.classes.find(input->name);
     if (name == names.classes.end()) continue;
-    if (!by_supertype_.contains(name->second)) continue;
+    const bool is_of_jdk = classfile::is_of_the_runtime(name->second);
+    if (!is_of_jdk && !by_supertype_.contains(name->second)) continue;
     const TypeTests tests = type_tests_on(target, *input);
-    const auto is_told_apart = [&](const classfile::ClassFile& subtype) {
-      return tests.asks_for_class || std::ranges::any_of(tests.one_sided, [&](const auto& test) {
-               return hierarchy.is_below(std::string(subtype.name), std::string(test.first)) !=
-                      test.second;
-             });
+    // A class of the input stands for the subtype if both give the same answer to each test.
+    const auto is_told_apart = [&](const std::string& subtype) {
+      const auto answers_alike = [&](syntax::ClassId c) {
+        return std::ranges::all_of(tests.types, [&](const auto& type) {
+          return hierarchy.is_below(subtype, type.second) ==
+                 is_subclass(target.program, c, type.first);
+        });
+      };
+      return tests.asks_for_class ||
+             (!tests.types.empty() && std::ranges::none_of(input->concrete, answers_alike));
     };
     std::set<std::string_view> seen = lowered;
     std::set<std::string> overriding;
-    for (std::vector<std::string_view> pending{name->second}; !pending.empty();) {
+    std::vector<std::string_view> pending{name->second};
+    // Of all classes below a type of the JDK, only those below a tested type of the project count.
+    if (is_of_jdk)
+      for (const std::string& type : tests.types | std::views::values)
+        if (hierarchy.is_below(type, name->second)) pending.push_back(type);
+    while (!pending.empty()) {
       const auto [begin, end] = by_supertype_.equal_range(pending.back());
       pending.pop_back();
       for (const auto* subtype : std::ranges::subrange(begin, end) | std::views::values) {
         if (!seen.insert(subtype->name).second) continue;
         pending.push_back(subtype->name);
         if (!std::ranges::contains(offered, subtype->name) &&
-            (is_told_apart(*subtype) || has_other_method(target, *input, *subtype)))
+            (is_told_apart(std::string(subtype->name)) ||
+             has_other_method(target, *input, *subtype)))
           overriding.insert(classfile::java_name(subtype->name));
       }
     }

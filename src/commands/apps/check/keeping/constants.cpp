@@ -5,8 +5,6 @@
 
 #include <fmt/format.h>
 
-#include <heapsum/analysis/jdk.hpp>
-#include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/classfile/descriptor.hpp>
 #include <heapsum/lower/origin.hpp>
 #include <heapsum/projects/targets.hpp>
@@ -17,6 +15,7 @@
 
 #include "ownership/ownership.hpp"
 #include "ownership/parts.hpp"
+#include "published.hpp"
 #include "structure.hpp"
 #include "variant.hpp"
 
@@ -28,57 +27,6 @@ using semantics::Config;
 using semantics::Location;
 
 constexpr task::Work kWorkOfConstants = 2'000'000;
-
-bool is_shared_static(const classfile::Field& f) {
-  return f.flags.is_static() && !f.flags.is_private() && f.type.is_reference();
-}
-
-const classfile::ClassFile* file_named(classfile::ClassPath& classes, std::string_view name) {
-  const auto file = classes.find(std::string(name));
-  return file ? file.value() : nullptr;
-}
-
-/// The class has a static field that callers can read, and its initializer may get an object of the checked class that no checked
-/// method has made or returned.
-bool may_publish_constant(classfile::ClassPath& classes, const classfile::ClassFile& nested,
-                          const classfile::ClassFile& checked) {
-  using classfile::Opcode;
-  if (std::ranges::none_of(nested.fields, is_shared_static)) return false;
-  const std::string nest = classfile::top_level(std::string(checked.name));
-  semantics::BreadthFirst<std::pair<const classfile::ClassFile*, const classfile::Method*>> code;
-  for (const classfile::Method& m : nested.methods)
-    if (m.name == "<clinit>") code.reach({&nested, &m});
-  bool gets_object = false;
-  const auto see_call = [&](const classfile::MethodRef& call) {
-    const classfile::ClassFile* owner = file_named(classes, call.owner.name);
-    if (owner == nullptr || classfile::top_level(std::string(owner->name)) != nest) return;
-    for (const classfile::Method& m : owner->methods)
-      if (m.name == call.name && m.descriptor == call.descriptor &&
-          (owner != &checked || m.flags.is_private() || m.flags.is_synthetic())) {
-        gets_object |= owner == &checked && m.name == "<init>";
-        code.reach({owner, &m});
-      }
-  };
-  const auto is_private_constant = [&](const classfile::FieldRef& read) {
-    return read.owner.name == checked.name &&
-           std::ranges::any_of(checked.fields, [&](const classfile::Field& f) {
-             return f.name == read.name && f.flags.is_private() && f.type.is_reference() &&
-                    !analysis::is_value_class(f.type.class_name);
-           });
-  };
-  code.walk([&](const auto& place, std::size_t) {
-    const auto [file, method] = place;
-    if (!method->code) return;
-    for (const classfile::Instruction& i : method->code->instructions)
-      if (classfile::is_call(i.opcode) && i.opcode != Opcode::invokedynamic)
-        see_call(called(*file, i));
-      else if (i.opcode == Opcode::getstatic)
-        gets_object |= is_private_constant(field_of(*file, i));
-      else if (i.opcode == Opcode::putfield)
-        gets_object |= field_of(*file, i).owner.name == checked.name;
-  });
-  return gets_object;
-}
 
 /// Runs the initializers alone, and then one invariant on each object of its class that they leave within the reach of callers.
 class Constants {
@@ -130,6 +78,12 @@ class Constants {
       if (const auto* call = std::get_if<syntax::Invoke>(&program[e].node);
           call != nullptr && program[call->target].role == syntax::Method::Role::wrapper)
         program.exprs[e.index()].node = syntax::Null{};
+    // What earlier calls have made of a constant is the matter of their methods.
+    const std::set<syntax::MethodId> later = task.target.front_end()->roles().after_initializers;
+    for (syntax::Expr& e : program.exprs)
+      if (const auto* call = std::get_if<syntax::Invoke>(&e.node);
+          call != nullptr && later.contains(call->target))
+        e.node = syntax::Boolean{true};
     task::Task lazy = lazily(task, variant_.target);
     lazy.settings.budget.max_work = lazy.settings.budget.work_share = kWorkOfConstants;
     return lazy;
@@ -170,37 +124,25 @@ class Constants {
   std::vector<Config> ends_;
 };
 
-/// Returns the static fields that initializers fill, and that callers can read.
+/// Returns the static fields that initializers fill, and whose objects callers can get from the field or through the entry.
 std::vector<std::pair<syntax::FieldSlot, std::string>> published_fields(
     const programs::Target& target, classfile::ClassPath& classes) {
   const syntax::Program& program = target.program;
+  const lower::JavaNames& names = *java_of(target);
+  std::set<syntax::FieldOf> returned;
+  if (returns_holder(classes, names.entry_owner, names.entry_method))
+    returned = syntax::CallGraph(program).effects(syntax::kept_call(program)).reads;
   std::vector<std::pair<syntax::FieldSlot, std::string>> all;
   for (const syntax::FieldSlot slot : target.front_end()->roles().initialized) {
     const lower::FieldOrigin origin =
-        lower::origin_of(program, *java_of(target), program.statics.value(), slot);
-    const classfile::ClassFile* file = origin.role == lower::FieldOrigin::Role::declared
-                                           ? file_named(classes, origin.owner)
-                                           : nullptr;
-    if (file != nullptr && !classfile::is_of_the_runtime(origin.owner) &&
-        std::ranges::any_of(file->fields, [&](const classfile::Field& f) {
-          return f.name == origin.name && is_shared_static(f);
-        }))
+        lower::origin_of(program, names, program.statics.value(), slot);
+    if (origin.role == lower::FieldOrigin::Role::declared &&
+        !classfile::is_of_the_runtime(origin.owner) &&
+        (returned.contains({*program.statics, slot}) ||
+         is_shared_static(classes, origin.owner, origin.name)))
       all.emplace_back(slot, origin.name);
   }
   return all;
-}
-
-/// The program of a method does not have the initializer of a nested class that it does not use.
-std::optional<std::string> nested_class_with_constant(const programs::Target& target,
-                                                      classfile::ClassPath& classes) {
-  const classfile::ClassFile* checked = file_named(classes, java_of(target)->entry_owner);
-  if (checked == nullptr || classfile::is_of_the_runtime(checked->name)) return {};
-  for (const classfile::InnerClass& nested : checked->inner_classes)
-    if (const classfile::ClassFile* c = file_named(classes, nested.inner);
-        c != nullptr && c != checked && !nested.flags.is_private() &&
-        may_publish_constant(classes, *c, *checked))
-      return classfile::java_name(nested.inner);
-  return {};
 }
 
 }  // namespace
@@ -212,7 +154,7 @@ std::optional<verdict::Premise> premise_of_constants(const task::Task& task,
   const auto open = [](std::string why) {
     return verdict::Premise{.sentence = std::move(why), .is_of_inputs = true};
   };
-  if (const auto nested = nested_class_with_constant(task.target, classes))
+  if (const auto nested = other_class_with_constant(classes, java_of(task.target)->entry_owner))
     return open(fmt::format("the constants of {} are not checked; declare them in the class itself",
                             *nested));
   if (!program.statics) return {};
@@ -222,7 +164,9 @@ std::optional<verdict::Premise> premise_of_constants(const task::Task& task,
     const bool is_static = m.kind == syntax::Method::Kind::of_class;
     if (fields.empty() || m.parameters.size() != (is_static ? 1 : 0)) continue;
     const syntax::ClassId of = is_static ? m.parameters[0].type.resolved.of : m.owner;
-    if (!are_made_by_initializers(program, task.target.front_end()->roles(), of)) continue;
+    if (std::ranges::none_of(task.target.front_end()->roles().initializers,
+                             [&](syntax::MethodId one) { return may_make(program, one, of); }))
+      continue;
     Constants constants(task, invariant, of);
     for (const auto& [slot, name] : fields)
       if (const Constants::Found found = constants.behind(slot); found != Constants::Found::valid)

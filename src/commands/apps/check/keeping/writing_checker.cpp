@@ -15,8 +15,8 @@ namespace heapsum::check {
 
 namespace {
 
-/// Finds the fields that the checkers write in objects which they have not made themselves. A write to an object of the JDK in a
-/// static field counts as one of that field, since other objects have the same class.
+/// Finds the fields that the checkers write in objects which they have not made themselves. The objects of the JDK in a static
+/// field are not part of the input, so the writes to them are listed by that field.
 class CheckerWrites final : ValueFlow {
  public:
   CheckerWrites(const programs::Target& target, const syntax::Roles& roles)
@@ -45,7 +45,8 @@ class CheckerWrites final : ValueFlow {
 
   AbstractObjects loaded(const AbstractObject& holder, const syntax::FieldOf& f,
                          syntax::Type type) override {
-    return typed(is_of_jdk(f) ? holder : kInput, type);
+    const bool is_inside = is_of_jdk(f) && !roles_.element_types.contains(type.of);
+    return typed(is_inside ? holder : kInput, type);
   }
   AbstractObjects loaded_static(const syntax::FieldOf& f, syntax::Type type) override {
     const AbstractObject in_field{AbstractObject::Kind::shared,
@@ -151,9 +152,10 @@ std::optional<verdict::Premise> premise_of_writing_checker(const task::Task& tas
         .is_of_inputs = true};
   };
   const auto [fields, behind_statics] = CheckerWrites(target, roles).all();
-  for (const syntax::FieldOf& f : behind_statics)
-    if (of_method.contains(f) && !leaves_valid_inputs_alone(target))
-      return premise_on(source->field_name(f.first, f.second));
+  // Any call may get such an object, by the field or by an alias.
+  if (!behind_statics.empty() && !leaves_valid_inputs_alone(target))
+    return premise_on(
+        source->field_name(behind_statics.begin()->first, behind_statics.begin()->second));
   for (const syntax::FieldOf& f : fields) {
     const bool is_cell = f == syntax::kElements;
     if (!writes.contains(f) || (!is_cell && program[f.first].is_stream)) continue;

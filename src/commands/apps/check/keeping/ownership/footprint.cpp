@@ -307,15 +307,12 @@ bool Footprint::is_sentinel(ClassId c) const {
                              [&](ClassId type) { return is_subclass(program, c, type); });
 }
 
-bool are_made_by_initializers(const syntax::Program& program, const syntax::Roles& roles,
-                              ClassId of) {
-  const syntax::CallGraph graph(program);
-  return std::ranges::any_of(roles.initializers, [&](syntax::MethodId m) {
-    return std::ranges::any_of(graph.code(program[m].body), [&](syntax::ExprId e) {
-      const auto* made = std::get_if<syntax::New>(&program[e].node);
-      return made != nullptr && is_subclass(program, made->of, of);
-    });
-  });
+bool may_make(const syntax::Program& program, syntax::MethodId method, ClassId of) {
+  return std::ranges::any_of(syntax::CallGraph(program).code(program[method].body),
+                             [&](syntax::ExprId e) {
+                               const auto* made = std::get_if<syntax::New>(&program[e].node);
+                               return made != nullptr && is_subclass(program, made->of, of);
+                             });
 }
 
 std::vector<Footprint> footprints_of(const programs::Target& target, const syntax::Roles& roles,

@@ -96,9 +96,8 @@ class Footprint {
   bool is_widened_ = false;
 };
 
-/// Some initializer may make an object of the class.
-bool are_made_by_initializers(const syntax::Program& program, const syntax::Roles& roles,
-                              syntax::ClassId of);
+/// The method, or an initializer or method that it runs, may make an object of the class.
+bool may_make(const syntax::Program& program, syntax::MethodId method, syntax::ClassId of);
 
 /// Returns one for each class that an invariant of --keeps is about.
 std::vector<Footprint> footprints_of(const programs::Target& target, const syntax::Roles& roles,

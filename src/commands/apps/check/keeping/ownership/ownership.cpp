@@ -30,12 +30,13 @@ constexpr task::Work kWorkOfOwnership = 1'000'000, kBriefWorkOfOwnership = 100'0
 constexpr std::uint64_t kStepsBeyondPath = 200'000;
 constexpr std::uint32_t kMostDepthOfOwnership = 3;
 
-/// The object itself has an unchecked mutator, or a public field holds an open part. That is said of the methods that hand out new
-/// objects. It is said of all methods if an initializer makes some, and in Javalite.
+/// The object itself has an unchecked mutator, or a public field holds an open part. That is said of the methods that may hand out
+/// new objects, also by an initializer. Javalite has no others.
 bool lets_callers_write(const Footprint& footprint) {
+  const syntax::Program& program = footprint.program;
   return (footprint.inherited || footprint.exposed) &&
-         (footprint.asserts_result || !footprint.program.is_from_class_files() ||
-          are_made_by_initializers(footprint.program, footprint.roles, footprint.of));
+         (footprint.asserts_result || !program.is_from_class_files() ||
+          may_make(program, program.entry, footprint.of));
 }
 
 task::Task lazily_within(const task::Task& task, const programs::Target& target,
@@ -278,8 +279,9 @@ OwnershipVerdict Ownership::on_paths(Doubt doubt, const task::Limits& given,
            false);
       return all;
     } else if (const auto& f = footprint.exposed; f && lets_callers_write(footprint)) {
-      open(fmt::format("{}: the public field {} gives callers a part that they could write",
-                       at(doubt.at), source_->field_name(f->first, f->second)),
+      open(fmt::format(
+               "{}: the public field {} gives callers a part, which they may be able to write",
+               at(doubt.at), source_->field_name(f->first, f->second)),
            true);
       return all;
     } else if (lets_callers_write(footprint)) {

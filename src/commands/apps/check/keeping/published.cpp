@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "published.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include <fmt/format.h>
+
+#include <heapsum/classfile/bytecode.hpp>
+#include <heapsum/classfile/call_sites/lambdas.hpp>
+#include <heapsum/classfile/descriptor.hpp>
+#include <heapsum/semantics/breadth_first.hpp>
+
+namespace heapsum::check {
+
+namespace {
+
+const classfile::ClassFile* file_named(classfile::ClassPath& classes, std::string_view name) {
+  const auto file = classes.find(std::string(name));
+  return file ? file.value() : nullptr;
+}
+
+bool is_shared(const classfile::Field& f) {
+  return f.flags.is_static() && !f.flags.is_private() && f.type.is_reference();
+}
+
+/// Returns the type of a field, or that of a method's result, with its arguments.
+std::string_view declared_type(const auto& member) {
+  const std::string_view whole = member.signature.value_or(member.descriptor);
+  return whole.substr(whole.find(')') + 1);
+}
+
+bool names_class(std::string_view type, std::string_view name) {
+  return type.contains(fmt::format("L{};", name)) || type.contains(fmt::format("L{}<", name));
+}
+
+/// Callers can read a static field of the class, and one of its fields or results has the checked class in its type.
+bool offers(const classfile::ClassFile& other, std::string_view checked) {
+  const auto gives_one = [&](const auto& member) {
+    return !member.flags.is_private() && names_class(declared_type(member), checked);
+  };
+  return std::ranges::any_of(other.fields, is_shared) &&
+         (std::ranges::any_of(other.fields, gives_one) ||
+          std::ranges::any_of(other.methods, gives_one));
+}
+
+/// Follows an initializer through the code of its nest, up to the checked methods, whose results are valid.
+class InitializerCode {
+ public:
+  InitializerCode(classfile::ClassPath& classes, const classfile::ClassFile& checked)
+      : classes_(classes), checked_(checked) {}
+
+  /// It calls a private constructor of the checked class, writes a field of such an object, or reads a reference in one.
+  bool bypasses_checked_methods(const classfile::ClassFile& of) && {
+    reach(of.name, "<clinit>", "()V");
+    code_.walk([&](const Place& place, std::size_t) {
+      const auto [file, method] = place;
+      if (method->code)
+        for (const classfile::Instruction& i : method->code->instructions) see(*file, *method, i);
+    });
+    return bypasses_;
+  }
+
+ private:
+  using Place = std::pair<const classfile::ClassFile*, const classfile::Method*>;
+
+  void reach(std::string_view owner, std::string_view name, std::string_view descriptor) {
+    const classfile::ClassFile* file = file_named(classes_, owner);
+    if (file == nullptr || classfile::top_level(std::string(owner)) !=
+                               classfile::top_level(std::string(checked_.name)))
+      return;
+    for (const classfile::Method& m : file->methods) {
+      const bool is_checked = file == &checked_ && !m.flags.is_private() &&
+                              !m.flags.is_synthetic() && m.name != "<clinit>";
+      if (m.name != name || m.descriptor != descriptor || is_checked) continue;
+      bypasses_ |= file == &checked_ && name == "<init>";
+      code_.reach({file, &m});
+    }
+  }
+
+  void reach(const classfile::MethodRef& m) { reach(m.owner.name, m.name, m.descriptor); }
+
+  /// The constants of the checked class that are not private are checked with it.
+  void see(const classfile::ClassFile& file, const classfile::Method& in,
+           const classfile::Instruction& i) {
+    using enum classfile::Opcode;
+    if (classfile::is_call(i.opcode)) return reach(called(file, i));
+    if (i.opcode == invokedynamic) {
+      const auto lambda = classfile::lambda_types(classfile::lambda_site(file, in, i));
+      if (const auto* types = std::get_if<classfile::LambdaTypes>(&lambda)) reach(*types->target);
+    }
+    if (i.opcode != getstatic && i.opcode != getfield && i.opcode != putfield) return;
+    const classfile::FieldRef& f = field_of(file, i);
+    const bool is_own = f.owner.name == checked_.name;
+    if (i.opcode != getstatic)
+      bypasses_ |= is_own && (i.opcode == putfield || f.type.is_reference());
+    else if (f.type.is_reference() && !(is_own && is_shared_static(classes_, f.owner.name, f.name)))
+      reach(f.owner.name, "<clinit>", "()V");
+  }
+
+  classfile::ClassPath& classes_;
+  const classfile::ClassFile& checked_;
+  semantics::BreadthFirst<Place> code_;
+  bool bypasses_ = false;
+};
+
+}  // namespace
+
+bool is_shared_static(classfile::ClassPath& classes, std::string_view owner,
+                      std::string_view field) {
+  const classfile::ClassFile* file = file_named(classes, owner);
+  return file != nullptr && std::ranges::any_of(file->fields, [&](const classfile::Field& f) {
+           return f.name == field && is_shared(f);
+         });
+}
+
+bool returns_holder(classfile::ClassPath& classes, std::string_view owner,
+                    std::string_view method) {
+  const classfile::ClassFile* file = file_named(classes, owner);
+  return file != nullptr && std::ranges::any_of(file->methods, [&](const classfile::Method& m) {
+           return m.name == method && names_class(declared_type(m).substr(1), owner);
+         });
+}
+
+std::optional<std::string> other_class_with_constant(classfile::ClassPath& classes,
+                                                     std::string_view checked) {
+  const classfile::ClassFile* own = file_named(classes, checked);
+  if (own == nullptr || classfile::is_of_the_runtime(checked)) return {};
+  const std::string outermost = classfile::top_level(std::string(checked));
+  semantics::BreadthFirst<std::string_view> nest;
+  nest.reach(outermost);
+  std::optional<std::string> found;
+  nest.walk([&](std::string_view name, std::size_t) {
+    const classfile::ClassFile* other = file_named(classes, name);
+    if (other == nullptr || found) return;
+    for (const classfile::InnerClass& nested : other->inner_classes)
+      if (nested.inner.starts_with(outermost + "$") && !nested.flags.is_private())
+        nest.reach(nested.inner);
+    if (other != own && offers(*other, checked) &&
+        InitializerCode(classes, *own).bypasses_checked_methods(*other))
+      found = classfile::java_name(name);
+  });
+  return found;
+}
+
+}  // namespace heapsum::check

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the class files say about the ways in which callers get the constants of a checked class. Classes have their internal names.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include <heapsum/classfile/class_path.hpp>
+
+namespace heapsum::check {
+
+/// The field is static, holds a reference, and is not private.
+bool is_shared_static(classfile::ClassPath& classes, std::string_view owner,
+                      std::string_view field);
+
+/// A method of this name returns an array of its class, or a type that has its class as an argument.
+bool returns_holder(classfile::ClassPath& classes, std::string_view owner, std::string_view method);
+
+/// Returns another class of the same nest whose initializer may leave an unchecked object where callers get it. The program of a
+/// method does not have that initializer, unless the method uses the class.
+std::optional<std::string> other_class_with_constant(classfile::ClassPath& classes,
+                                                     std::string_view checked);
+
+}  // namespace heapsum::check
