@@ -167,7 +167,9 @@ void add_source_folders(const fs::path& script, Statements which, const fs::path
       for (const fs::path& path : applied.paths)
         add_source_folders(path, is_for_folder ? Statements::own : which, folder, root, into,
                            applying);
-      if (is_for_folder && (!applied.is_whole || !std::ranges::all_of(applied.paths, is_file)))
+      const bool is_found = applied.is_whole && (mentions(statement.context, {"exists"}) ||
+                                                 std::ranges::all_of(applied.paths, is_file));
+      if (is_for_folder && !is_found)
         into.gaps.push_back(
             {kGradleBuild,
              fmt::format("{}:{} applies a script that heapsum cannot find, so code may be missing",

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <heapsum/analysis/code.hpp>
+#include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/classfile/descriptor.hpp>
 #include <heapsum/classfile/hierarchy.hpp>
 #include <heapsum/lower/origin.hpp>
@@ -21,17 +22,19 @@ namespace heapsum::programs {
 namespace {
 
 /// The program has only the methods that its code may call.
+bool calls_method_of(const syntax::Program& program, const syntax::Class& of,
+                     std::string_view name) {
+  return std::ranges::any_of(program.methods, [&](const syntax::Method& lowered) {
+    return lower::may_be_lowered_as(name, lowered.name) &&
+           std::ranges::contains(of.is_a, lowered.owner);
+  });
+}
+
 bool overrides_method_of(const syntax::Program& program, const syntax::Class& of,
                          const classfile::ClassFile& subtype) {
-  const auto is_in_program = [&](const classfile::Method& m) {
-    return std::ranges::any_of(program.methods, [&](const syntax::Method& lowered) {
-      return lower::may_be_lowered_as(m.name, lowered.name) &&
-             std::ranges::contains(of.is_a, lowered.owner);
-    });
-  };
   return std::ranges::any_of(subtype.methods, [&](const classfile::Method& m) {
     return m.code && !m.flags.is_static() && !m.flags.is_private() && m.name != "<init>" &&
-           is_in_program(m);
+           calls_method_of(program, of, m.name);
   });
 }
 
@@ -51,18 +54,22 @@ TypeTests type_tests_on(const Target& target, const syntax::Class& input) {
         name != names.end() && !std::ranges::contains(input.is_a, type))
       all.types.emplace(type, name->second);
   };
+  const auto is_of_jdk = [&](const syntax::Method& m) {
+    const auto owner = names.find(program[m.owner].name);
+    return owner == names.end() || classfile::is_of_the_runtime(owner->second);
+  };
   for (const syntax::Method& m : program.methods) {
     if (m.kind == syntax::Method::Kind::abstract) continue;
     const auto may_be_input = [&](syntax::ExprId e) {
       const syntax::Type type = program[e].type;
       return type.kind == syntax::Type::Kind::object &&
-             (m.is_library ? &program[type.of] == &input
+             (is_of_jdk(m) ? &program[type.of] == &input
                            : std::ranges::contains(input.is_a, type.of));
     };
     const auto asks_for_class = [&](const syntax::Invoke& call) {
       const syntax::Method& called = program[call.target];
       const auto is_called = [&](std::string_view name) {
-        return called.is_library && lower::may_be_lowered_as(name, called.name);
+        return is_of_jdk(called) && lower::may_be_lowered_as(name, called.name);
       };
       return (is_called("getClass") || is_called("isInstance") || is_called("cast")) &&
              (std::ranges::any_of(call.arguments, may_be_input) ||
@@ -74,7 +81,7 @@ TypeTests type_tests_on(const Target& target, const syntax::Class& input) {
         add(cast->of);
       if (const auto* is = std::get_if<syntax::InstanceOf>(&node); is && may_be_input(is->object))
         add(is->of);
-      if (const auto* guarded = std::get_if<syntax::Try>(&node); guarded && !m.is_library)
+      if (const auto* guarded = std::get_if<syntax::Try>(&node); guarded && !is_of_jdk(m))
         for (const syntax::Catch& handler : guarded->handlers) add(handler.of);
       if (const auto* call = std::get_if<syntax::Invoke>(&node))
         all.asks_for_class |= asks_for_class(*call);
@@ -100,6 +107,20 @@ LeftOutSubtypes::LeftOutSubtypes(classfile::ClassPath& classes,
     supertypes.push_back(found.value()->super_name.value_or(""));
     for (const std::string_view super : supertypes)
       if (!classfile::is_of_the_runtime(super)) by_supertype_.emplace(super, found.value());
+    add_lambdas_of(*found.value());
+  }
+}
+
+void LeftOutSubtypes::add_lambdas_of(const classfile::ClassFile& c) {
+  for (const classfile::Method& m : c.methods) {
+    if (!m.code) continue;
+    for (const classfile::Instruction& i : m.code->instructions) {
+      if (i.opcode != classfile::Opcode::invokedynamic) continue;
+      const auto& site = classfile::constant_of<classfile::InvokeDynamic>(c, i);
+      if (site.type->returns && site.type->returns->is_reference() &&
+          !classfile::is_of_the_runtime(site.type->returns->class_name))
+        lambdas_.emplace(site.type->returns->class_name, Lambda{c.name, site.name});
+    }
   }
 }
 
@@ -129,7 +150,8 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
     const auto name = names.classes.find(input->name);
     if (name == names.classes.end()) continue;
     const bool is_of_jdk = classfile::is_of_the_runtime(name->second);
-    if (!is_of_jdk && !by_supertype_.contains(name->second)) continue;
+    if (!is_of_jdk && !by_supertype_.contains(name->second) && !lambdas_.contains(name->second))
+      continue;
     const TypeTests tests = type_tests_on(target, *input);
     // A class of the input stands for the subtype if both give the same answer to each test.
     const auto is_told_apart = [&](const std::string& subtype) {
@@ -151,7 +173,12 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
         if (hierarchy.is_below(type, name->second)) pending.push_back(type);
     while (!pending.empty()) {
       const auto [begin, end] = by_supertype_.equal_range(pending.back());
+      const auto [first, last] = lambdas_.equal_range(pending.back());
       pending.pop_back();
+      for (const Lambda& lambda : std::ranges::subrange(first, last) | std::views::values)
+        if (!std::ranges::contains(offered, lambda.in) && !lowered.contains(lambda.in) &&
+            calls_method_of(target.program, *input, lambda.method))
+          overriding.insert("of a lambda in " + classfile::java_name(lambda.in));
       for (const auto* subtype : std::ranges::subrange(begin, end) | std::views::values) {
         if (!seen.insert(subtype->name).second) continue;
         pending.push_back(subtype->name);

@@ -23,12 +23,18 @@ class LeftOutSubtypes {
                                                 const std::vector<std::string>& offered) const;
 
  private:
+  struct Lambda {
+    std::string_view in, method;
+  };
+
+  void add_lambdas_of(const classfile::ClassFile& c);
   [[nodiscard]] bool has_other_method(const Target& target, const syntax::Class& input,
                                       const classfile::ClassFile& subtype) const;
 
   classfile::ClassPath& classes_;
   std::map<const classfile::ClassFile*, const classfile::ClassFile*> superclasses_{};
   std::multimap<std::string, const classfile::ClassFile*, std::less<>> by_supertype_{};
+  std::multimap<std::string, Lambda, std::less<>> lambdas_{};  // by their interface
 };
 
 }  // namespace heapsum::programs

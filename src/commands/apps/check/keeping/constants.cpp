@@ -124,22 +124,18 @@ class Constants {
   std::vector<Config> ends_;
 };
 
-/// Returns the static fields that initializers fill, and whose objects callers can get from the field or through the entry.
+/// Returns the static fields that initializers fill, and whose objects callers can get.
 std::vector<std::pair<syntax::FieldSlot, std::string>> published_fields(
     const programs::Target& target, classfile::ClassPath& classes) {
   const syntax::Program& program = target.program;
   const lower::JavaNames& names = *java_of(target);
-  std::set<syntax::FieldOf> returned;
-  if (returns_holder(classes, names.entry_owner, names.entry_method))
-    returned = syntax::CallGraph(program).effects(syntax::kept_call(program)).reads;
   std::vector<std::pair<syntax::FieldSlot, std::string>> all;
   for (const syntax::FieldSlot slot : target.front_end()->roles().initialized) {
     const lower::FieldOrigin origin =
         lower::origin_of(program, names, program.statics.value(), slot);
     if (origin.role == lower::FieldOrigin::Role::declared &&
         !classfile::is_of_the_runtime(origin.owner) &&
-        (returned.contains({*program.statics, slot}) ||
-         is_shared_static(classes, origin.owner, origin.name)))
+        is_published(classes, origin.owner, origin.name))
       all.emplace_back(slot, origin.name);
   }
   return all;

@@ -2,6 +2,7 @@
 #include "marks.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -99,7 +100,81 @@ void branch_at(syntax::ExprId read, Variant& in) {
   in.target.program.exprs[read.index()].node = branch;
 }
 
+/// Notes whether a run writes one of the fields outside the initializers, in an object of the input or of an initializer.
+class OldObjectWrites {
+ public:
+  OldObjectWrites(const syntax::Program& checkers, const syntax::Roles& roles,
+                  const std::set<syntax::FieldOf>& fields)
+      : program_(checkers), roles_(roles), fields_(fields) {}
+
+  void see(const semantics::Config& c) {
+    for (; made_ < c.heap.made_count(); ++made_)
+      if (initializing_) old_.insert(semantics::Location::made(made_));
+    if (initializing_ && c.kont.depth() < *initializing_) initializing_.reset();
+    if (initializing_ || c.kont.empty()) return;
+    if (const auto* call = std::get_if<semantics::PopTo>(&c.kont.top());
+        call != nullptr && (roles_.initializers.contains(call->callee) ||
+                            roles_.after_initializers.contains(call->callee)))
+      initializing_ = c.kont.depth();
+    const auto* eval = std::get_if<semantics::Eval>(&c.control);
+    const auto f = eval != nullptr ? syntax::field_written_by(program_, eval->expr) : std::nullopt;
+    if (initializing_ || !f || !fields_.contains(*f)) return;
+    const syntax::Node& node = program_[eval->expr].node;
+    const auto* cell = std::get_if<syntax::WriteElement>(&node);
+    const semantics::Location holder =
+        object_in(c.env[cell != nullptr ? cell->array : std::get<syntax::WriteField>(node).object]);
+    has_write |= holder.is_input() || old_.contains(holder);
+  }
+
+  bool has_write = false;
+
+ private:
+  const syntax::Program& program_;
+  const syntax::Roles& roles_;
+  const std::set<syntax::FieldOf>& fields_;
+  std::set<semantics::Location> old_;
+  std::optional<std::size_t> initializing_;  // the depth of the continuation at the start
+  std::size_t made_ = 0;
+};
+
+/// Tests one input of each path on which the checkers of `alone` hold. False also if the search or an input is missing.
+bool all_valid_inputs(const task::Task& task, const programs::Target& alone,
+                      const std::function<bool(const semantics::InputHeap&, std::uint64_t)>& test) {
+  task::Task lazy = lazily(task, alone);
+  lazy.settings.budget.max_work = lazy.settings.budget.work_share =
+      std::min(kWorkOfMarks, task.settings.budget.max_work.value_or(kWorkOfMarks));
+  task::Desk desk(lazy);
+  bool holds = true;
+  explore::Hooks hooks;
+  hooks.on_path = [&](std::uint64_t, const semantics::Config& path) {
+    if (!holds || path.outcome().kind != semantics::OutcomeKind::returned) return;
+    const auto input = desk.any_input_of(path);
+    holds = input && test(*input, path.steps + kStepsBeyondMarks);
+  };
+  hooks.is_enough = [&](const explore::Result&) { return !holds; };
+  return desk.search(desk.budget(), hooks, {}).stop == explore::Stop::finished && holds;
+}
+
 }  // namespace
+
+std::optional<bool> writes_if_valid(const task::Task& task, const syntax::Roles& roles,
+                                    const std::set<syntax::FieldOf>& fields) {
+  Variant alone(task.target);
+  alone.target.program = syntax::assumptions_alone(task.program());
+  bool has_write = false;
+  const auto has_none = [&](const semantics::InputHeap& input, std::uint64_t most_steps) {
+    OldObjectWrites writes(alone.target.program, roles, fields);
+    bool has_ended = false;
+    explore::follow_concretely(
+        alone.target.program, input, most_steps,
+        [&](const guard::Terms&, const semantics::Config& c) { writes.see(c); },
+        [&](const guard::Terms&, const semantics::Config&) { has_ended = true; });
+    has_write = writes.has_write;
+    return has_ended && !has_write;
+  };
+  if (all_valid_inputs(task, alone.target, has_none)) return false;
+  return has_write ? std::optional(true) : std::nullopt;
+}
 
 bool is_mark(const task::Task& task, const std::vector<syntax::ExprId>& code,
              const syntax::FieldOf& flag) {
@@ -114,21 +189,11 @@ bool is_mark(const task::Task& task, const std::vector<syntax::ExprId>& code,
         reads)
       branch_at(e, branching);
   }
-  task::Task lazy = lazily(task, branching.target);
-  lazy.settings.budget.max_work = lazy.settings.budget.work_share =
-      std::min(kWorkOfMarks, task.settings.budget.max_work.value_or(kWorkOfMarks));
-  task::Desk desk(lazy);
   FlagUse use(checkers, std::move(accesses), flag.second);
-  bool has_all_runs = true;
-  explore::Hooks hooks;
-  hooks.on_path = [&](std::uint64_t, const semantics::Config& path) {
-    if (path.outcome().kind != semantics::OutcomeKind::returned) return;
-    const auto input = desk.any_input_of(path);
-    has_all_runs &= input && use.add_run(*input, path.steps + kStepsBeyondMarks);
-  };
-  hooks.is_enough = [&](const explore::Result&) { return use.carries_value(); };
-  const explore::Stop stop = desk.search(desk.budget(), hooks, {}).stop;
-  return stop == explore::Stop::finished && has_all_runs && !use.carries_value();
+  return all_valid_inputs(task, branching.target,
+                          [&](const semantics::InputHeap& input, std::uint64_t most_steps) {
+                            return use.add_run(input, most_steps) && !use.carries_value();
+                          });
 }
 
 }  // namespace heapsum::check

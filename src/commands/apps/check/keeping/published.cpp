@@ -95,7 +95,7 @@ class InitializerCode {
     const bool is_own = f.owner.name == checked_.name;
     if (i.opcode != getstatic)
       bypasses_ |= is_own && (i.opcode == putfield || f.type.is_reference());
-    else if (f.type.is_reference() && !(is_own && is_shared_static(classes_, f.owner.name, f.name)))
+    else if (f.type.is_reference() && !(is_own && is_published(classes_, f.owner.name, f.name)))
       reach(f.owner.name, "<clinit>", "()V");
   }
 
@@ -107,19 +107,21 @@ class InitializerCode {
 
 }  // namespace
 
-bool is_shared_static(classfile::ClassPath& classes, std::string_view owner,
-                      std::string_view field) {
+bool is_published(classfile::ClassPath& classes, std::string_view owner, std::string_view field) {
   const classfile::ClassFile* file = file_named(classes, owner);
-  return file != nullptr && std::ranges::any_of(file->fields, [&](const classfile::Field& f) {
+  if (file == nullptr) return false;
+  const auto reads_it = [&](const classfile::Instruction& i) {
+    return i.opcode == classfile::Opcode::getstatic && field_of(*file, i).owner.name == owner &&
+           field_of(*file, i).name == field;
+  };
+  // A result of the class itself is asserted.
+  const auto returns_it = [&](const classfile::Method& m) {
+    return m.code && names_class(declared_type(m).substr(1), owner) &&
+           std::ranges::any_of(m.code->instructions, reads_it);
+  };
+  return std::ranges::any_of(file->methods, returns_it) ||
+         std::ranges::any_of(file->fields, [&](const classfile::Field& f) {
            return f.name == field && is_shared(f);
-         });
-}
-
-bool returns_holder(classfile::ClassPath& classes, std::string_view owner,
-                    std::string_view method) {
-  const classfile::ClassFile* file = file_named(classes, owner);
-  return file != nullptr && std::ranges::any_of(file->methods, [&](const classfile::Method& m) {
-           return m.name == method && names_class(declared_type(m).substr(1), owner);
          });
 }
 

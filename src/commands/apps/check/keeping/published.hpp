@@ -10,12 +10,8 @@
 
 namespace heapsum::check {
 
-/// The field is static, holds a reference, and is not private.
-bool is_shared_static(classfile::ClassPath& classes, std::string_view owner,
-                      std::string_view field);
-
-/// A method of this name returns an array of its class, or a type that has its class as an argument.
-bool returns_holder(classfile::ClassPath& classes, std::string_view owner, std::string_view method);
+/// The static field is not private, or a method reads it and returns an array or a collection of its class.
+bool is_published(classfile::ClassPath& classes, std::string_view owner, std::string_view field);
 
 /// Returns another class of the same nest whose initializer may leave an unchecked object where callers get it. The program of a
 /// method does not have that initializer, unless the method uses the class.

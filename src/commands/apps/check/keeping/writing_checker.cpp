@@ -15,18 +15,13 @@ namespace heapsum::check {
 
 namespace {
 
-/// Finds the fields that the checkers write in objects which they have not made themselves. The objects of the JDK in a static
-/// field are not part of the input, so the writes to them are listed by that field.
+/// Finds the fields that the checkers write in objects which they have not made themselves.
 class CheckerWrites final : ValueFlow {
  public:
   CheckerWrites(const programs::Target& target, const syntax::Roles& roles)
       : ValueFlow(target, roles) {}
 
-  struct Found {
-    std::set<syntax::FieldOf> fields, behind_statics;
-  };
-
-  Found all() && {
+  std::set<syntax::FieldOf> all() && {
     for (const syntax::MethodId m : syntax::invariant_methods(program_)) {
       std::vector operands{typed(kInput, {syntax::Type::Kind::object, program_[m].owner})};
       for (const syntax::Parameter& p : program_[m].parameters)
@@ -43,18 +38,12 @@ class CheckerWrites final : ValueFlow {
  private:
   static constexpr AbstractObject kInput{AbstractObject::Kind::foreign};
 
-  AbstractObjects loaded(const AbstractObject& holder, const syntax::FieldOf& f,
+  AbstractObjects loaded(const AbstractObject& /*holder*/, const syntax::FieldOf& /*f*/,
                          syntax::Type type) override {
-    const bool is_inside = is_of_jdk(f) && !roles_.element_types.contains(type.of);
-    return typed(is_inside ? holder : kInput, type);
+    return typed(kInput, type);
   }
-  AbstractObjects loaded_static(const syntax::FieldOf& f, syntax::Type type) override {
-    const AbstractObject in_field{AbstractObject::Kind::shared,
-                                  static_cast<std::uint32_t>(f.second.index())};
-    return typed(type.is_reference() && roles_.library.contains(type.of) ? in_field : kInput, type);
-  }
-  [[nodiscard]] bool is_of_jdk(const syntax::FieldOf& f) const {
-    return f == syntax::kElements || roles_.library.contains(f.first);
+  AbstractObjects loaded_static(const syntax::FieldOf& /*f*/, syntax::Type type) override {
+    return typed(kInput, type);
   }
   /// A collection of the JDK stores its views in itself.
   [[nodiscard]] bool holds_view(const syntax::FieldOf& f) const {
@@ -64,17 +53,13 @@ class CheckerWrites final : ValueFlow {
   }
   void stored(syntax::ExprId /*at*/, const AbstractObject* holder, const syntax::FieldOf& f,
               const AbstractObjects& /*value*/) override {
-    if (f == syntax::kElements ? holder == nullptr || !syntax::is_array(program_, holder->type)
-                               : holds_view(f))
-      return;
-    if (holder != nullptr && holder->kind == AbstractObject::Kind::shared && is_of_jdk(f))
-      found_.behind_statics.emplace(program_.statics.value(), syntax::FieldSlot(holder->number));
-    else
-      found_.fields.insert(f);
+    if (f == syntax::kElements ? holder != nullptr && syntax::is_array(program_, holder->type)
+                               : !holds_view(f))
+      found_.insert(f);
   }
   void given_away(syntax::ExprId /*at*/, const AbstractObjects& /*objects*/) override {}
 
-  Found found_;
+  std::set<syntax::FieldOf> found_;
 };
 
 /// A method may run the checker itself, as in an assertion. What that reads does not count.
@@ -151,14 +136,14 @@ std::optional<verdict::Premise> premise_of_writing_checker(const task::Task& tas
             written_part),
         .is_of_inputs = true};
   };
-  const auto [fields, behind_statics] = CheckerWrites(target, roles).all();
-  // Any call may get such an object, by the field or by an alias.
-  if (!behind_statics.empty() && !leaves_valid_inputs_alone(target))
-    return premise_on(
-        source->field_name(behind_statics.begin()->first, behind_statics.begin()->second));
-  for (const syntax::FieldOf& f : fields) {
+  std::set<syntax::FieldOf> of_jdk;
+  for (const syntax::FieldOf& f : CheckerWrites(target, roles).all()) {
     const bool is_cell = f == syntax::kElements;
     if (!writes.contains(f) || (!is_cell && program[f.first].is_stream)) continue;
+    if (is_cell ? !of_checker.writes.contains(f) : roles.library.contains(f.first)) {
+      of_jdk.insert(f);
+      continue;
+    }
     // The asserted checker sees the write too.
     const bool is_read_again = of_checker.writes.contains(f) && of_checker.reads.contains(f) &&
                                !is_counter(program, roles, own, f);
@@ -166,6 +151,12 @@ std::optional<verdict::Premise> premise_of_writing_checker(const task::Task& tas
     if (of_method.contains(f) || !is_mark(task, own, f))
       return premise_on(is_cell ? "an array" : source->field_name(f.first, f.second));
   }
+  const bool is_read_by_method =
+      std::ranges::any_of(of_jdk, [&](const syntax::FieldOf& f) { return of_method.contains(f); });
+  // The JDK's code has many writes that a call does not reach, and reads each of its fields.
+  if (!of_jdk.empty() && !leaves_valid_inputs_alone(target) &&
+      writes_if_valid(task, roles, of_jdk).value_or(is_read_by_method))
+    return premise_on("an object of the JDK");
   return {};
 }
 

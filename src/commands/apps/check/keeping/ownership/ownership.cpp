@@ -31,11 +31,13 @@ constexpr std::uint64_t kStepsBeyondPath = 200'000;
 constexpr std::uint32_t kMostDepthOfOwnership = 3;
 
 /// The object itself has an unchecked mutator, or a public field holds an open part. That is said of the methods that may hand out
-/// new objects, also by an initializer. Javalite has no others.
+/// new objects, also by an initializer. An enum and Javalite have no others.
 bool lets_callers_write(const Footprint& footprint) {
   const syntax::Program& program = footprint.program;
+  const auto& ordinal = footprint.roles.ordinal;
+  const bool is_enum = ordinal && is_subclass(program, footprint.of, ordinal->first);
   return (footprint.inherited || footprint.exposed) &&
-         (footprint.asserts_result || !program.is_from_class_files() ||
+         (footprint.asserts_result || is_enum || !program.is_from_class_files() ||
           may_make(program, program.entry, footprint.of));
 }
 
