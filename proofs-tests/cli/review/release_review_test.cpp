@@ -74,7 +74,8 @@ INSTANTIATE_TEST_SUITE_P(
         "plain_layouts", "plain_loops", "plain_models", "plain_neighbours", "plain_projects",
         "plain_scans", "plain_versions", "mended_arrays", "mended_checkers", "mended_constants",
         "mended_entries", "mended_enums", "mended_layouts", "mended_loops", "mended_projects",
-        "mended_refusals", "mended_fields", "mended_writers"),
+        "mended_refusals", "mended_fields", "mended_writers", "last_checkers", "last_constants",
+        "last_fields", "last_layouts", "last_loops", "last_projects"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

@@ -107,14 +107,25 @@ class RoleFinder {
                                [&](syntax::ClassId above) { return java_name(above) == name; });
   }
 
-  /// The user's code writes a field of such an object after its construction.
-  [[nodiscard]] bool has_written_field(syntax::ClassId of) const {
+  /// It is an array, or an object of the JDK that may change.
+  [[nodiscard]] bool is_container(syntax::Type type) const {
+    if (type.kind != syntax::Type::Kind::object) return false;
+    const std::string_view name = java_name(type.of);
+    return syntax::is_array(program_, type.of) ||
+           (is_of_jdk(name) && !analysis::is_value_class(name) &&
+            !is_below(type.of, "java/lang/Enum"));
+  }
+
+  /// The user's code writes a field of such an object after its construction, or the field holds a container.
+  [[nodiscard]] bool has_state(syntax::ClassId of) const {
     const JavaNames::ForKeeps& known = names_.for_keeps;
     return std::ranges::any_of(program_[of].is_a, [&](syntax::ClassId above) {
       return !is_of_jdk(java_name(above)) &&
              std::ranges::any_of(program_[above].fields, [&](const syntax::Field& f) {
                const std::pair key(program_[above].name, f.name);
-               return known.written.contains(key) || known.mutated_elsewhere.contains(key);
+               return known.written.contains(key) || known.mutated_elsewhere.contains(key) ||
+                      (!program_.keeping.invariants.empty() && names_.fields.contains(key) &&
+                       is_container(f.type.resolved) && !known.frozen.contains(key));
              });
     });
   }
@@ -126,7 +137,7 @@ class RoleFinder {
     const bool is_output =
         analysis::is_in(name, "java/", "io/PrintStream io/PrintWriter util/logging/Logger");
     if (is_output || analysis::is_value_class(name) || models::is_lawful(name) || role == results ||
-        (is_below(of, "java/lang/Enum") && !has_written_field(of)))
+        (is_below(of, "java/lang/Enum") && !has_state(of)))
       roles_.values.insert(of);
     else if (role == stub)
       roles_.unknown.insert(of);

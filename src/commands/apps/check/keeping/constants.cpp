@@ -31,9 +31,10 @@ constexpr task::Work kWorkOfConstants = 2'000'000;
 /// Runs the initializers alone, and then one invariant on each object of its class that they leave within the reach of callers.
 class Constants {
  public:
-  Constants(const task::Task& task, syntax::MethodId invariant, syntax::ClassId of)
+  Constants(const task::Task& task, syntax::MethodId invariant, syntax::ClassId of,
+            std::set<syntax::FieldOf> visible)
       : of_(of),
-        visible_(task.target.front_end()->roles().visible),
+        visible_(std::move(visible)),
         variant_(task.target),
         task_(prepared(task, invariant)),
         desk_(task_) {}
@@ -48,7 +49,7 @@ class Constants {
   }
 
  private:
-  /// What a constant holds is its own part, unless that is in a public field.
+  /// What a constant holds is its own part, unless callers can get it.
   Found behind(syntax::FieldSlot slot, const Config& end) {
     const semantics::Heap& heap = end.heap;
     semantics::BreadthFirst<Location> objects;
@@ -141,6 +142,19 @@ std::vector<std::pair<syntax::FieldSlot, std::string>> published_fields(
   return all;
 }
 
+/// Returns the public fields, and those of the class whose objects its methods hand out.
+std::set<syntax::FieldOf> visible_fields(const programs::Target& target, syntax::ClassId of,
+                                         classfile::ClassPath& classes) {
+  const syntax::Program& program = target.program;
+  std::set<syntax::FieldOf> all = target.front_end()->roles().visible;
+  for (syntax::FieldSlot slot; slot.index() < program[of].fields.size(); ++slot.value)
+    if (const lower::FieldOrigin origin = lower::origin_of(program, *java_of(target), of, slot);
+        origin.role == lower::FieldOrigin::Role::declared &&
+        is_published(classes, origin.owner, origin.name))
+      all.insert(syntax::field_of(program, of, slot));
+  return all;
+}
+
 }  // namespace
 
 std::optional<verdict::Premise> premise_of_constants(const task::Task& task,
@@ -163,7 +177,7 @@ std::optional<verdict::Premise> premise_of_constants(const task::Task& task,
     if (std::ranges::none_of(task.target.front_end()->roles().initializers,
                              [&](syntax::MethodId one) { return may_make(program, one, of); }))
       continue;
-    Constants constants(task, invariant, of);
+    Constants constants(task, invariant, of, visible_fields(task.target, of, classes));
     for (const auto& [slot, name] : fields)
       if (const Constants::Found found = constants.behind(slot); found != Constants::Found::valid)
         return open(fmt::format(

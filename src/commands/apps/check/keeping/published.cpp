@@ -111,8 +111,8 @@ bool is_published(classfile::ClassPath& classes, std::string_view owner, std::st
   const classfile::ClassFile* file = file_named(classes, owner);
   if (file == nullptr) return false;
   const auto reads_it = [&](const classfile::Instruction& i) {
-    return i.opcode == classfile::Opcode::getstatic && field_of(*file, i).owner.name == owner &&
-           field_of(*file, i).name == field;
+    return (i.opcode == classfile::Opcode::getstatic || i.opcode == classfile::Opcode::getfield) &&
+           field_of(*file, i).owner.name == owner && field_of(*file, i).name == field;
   };
   // A result of the class itself is asserted.
   const auto returns_it = [&](const classfile::Method& m) {

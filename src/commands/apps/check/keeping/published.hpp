@@ -10,7 +10,7 @@
 
 namespace heapsum::check {
 
-/// The static field is not private, or a method reads it and returns an array or a collection of its class.
+/// The field is static and not private, or a method reads it and returns an array or a collection of its class.
 bool is_published(classfile::ClassPath& classes, std::string_view owner, std::string_view field);
 
 /// Returns another class of the same nest whose initializer may leave an unchecked object where callers get it. The program of a
