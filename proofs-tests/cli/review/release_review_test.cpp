@@ -75,7 +75,7 @@ INSTANTIATE_TEST_SUITE_P(
         "plain_scans", "plain_versions", "mended_arrays", "mended_checkers", "mended_constants",
         "mended_entries", "mended_enums", "mended_layouts", "mended_loops", "mended_projects",
         "mended_refusals", "mended_fields", "mended_writers", "last_checkers", "last_constants",
-        "last_fields", "last_layouts", "last_loops", "last_projects"),
+        "last_fields", "last_layouts", "last_loops", "last_overflows", "last_projects"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

@@ -143,10 +143,14 @@ class Labeller::Rules {
 
   [[nodiscard]] const ArgumentFlow& flow() const { return flow_; }
 
+  /// Empty if the method is to blame for a loop that does not end.
+  [[nodiscard]] std::string_view excuse_of_loop() const {
+    return excuse_of_endless_run(code_.classes(), lines_, callee_ != nullptr);
+  }
+
   /// Empty if the failure is not a rejection.
   [[nodiscard]] std::string_view rejection() const {
-    if (cause_.thrown.empty())
-      return excuse_of_endless_run(code_.classes(), lines_, callee_ != nullptr);
+    if (cause_.thrown.empty()) return {};
     if (is("AssertionError") || is("VirtualMachineError") || fails_on_empty_container()) return {};
     if (own_.empty())
       return cause_.is_by_throw && !cause_.stack.empty() ? "a refusal of an inherited method" : "";
@@ -486,7 +490,7 @@ Labeller::~Labeller() = default;
 void Labeller::label(report::Defect& defect) const {
   if (!defect.cause) return;
   const Rules rules(*code_, *defect.cause);
-  defect.label_reason = rules.rejection();
+  defect.label_reason = defect.is_endless_loop() ? rules.excuse_of_loop() : rules.rejection();
   const bool is_loop_at_fault = defect.cause->is_of_plain_loop && !rules.rejects_data_in_loop();
   if (!defect.label_reason.empty() &&
       (is_loop_at_fault || rules.breaks_plain_loop(defect.scenario.calls)))
