@@ -144,6 +144,9 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
                                                  const std::vector<std::string>& offered) const {
   const lower::JavaNames& names = *java_of(target);
   const std::set<std::string_view> lowered(std::from_range, names.classes | std::views::values);
+  const auto is_left_out = [&](std::string_view name) {
+    return !lowered.contains(name) && !std::ranges::contains(offered, name);
+  };
   classfile::Hierarchy hierarchy(classes_, analysis::no_built_in);
   std::vector<std::string> all;
   for (const syntax::Class* input : input_types(target.program, names)) {
@@ -164,7 +167,7 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
       return tests.asks_for_class ||
              (!tests.types.empty() && std::ranges::none_of(input->concrete, answers_alike));
     };
-    std::set<std::string_view> seen = lowered;
+    std::set<std::string_view> seen;
     std::set<std::string> overriding;
     std::vector<std::string_view> pending{name->second};
     // Of all classes below a type of the JDK, only those below a tested type of the project count.
@@ -176,15 +179,13 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
       const auto [first, last] = lambdas_.equal_range(pending.back());
       pending.pop_back();
       for (const Lambda& lambda : std::ranges::subrange(first, last) | std::views::values)
-        if (!std::ranges::contains(offered, lambda.in) && !lowered.contains(lambda.in) &&
-            calls_method_of(target.program, *input, lambda.method))
+        if (is_left_out(lambda.in) && calls_method_of(target.program, *input, lambda.method))
           overriding.insert("of a lambda in " + classfile::java_name(lambda.in));
       for (const auto* subtype : std::ranges::subrange(begin, end) | std::views::values) {
         if (!seen.insert(subtype->name).second) continue;
         pending.push_back(subtype->name);
-        if (!std::ranges::contains(offered, subtype->name) &&
-            (is_told_apart(std::string(subtype->name)) ||
-             has_other_method(target, *input, *subtype)))
+        if (is_left_out(subtype->name) && (is_told_apart(std::string(subtype->name)) ||
+                                           has_other_method(target, *input, *subtype)))
           overriding.insert(classfile::java_name(subtype->name));
       }
     }
