@@ -1,0 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
+package post;
+
+public class Stamp {
+  public int cents;
+  public int count() { return 1; }
+}
