@@ -3,6 +3,7 @@
 #include <heapsum/analysis/loops.hpp>
 
 #include <algorithm>
+#include <cstdlib>
 #include <limits>
 #include <map>
 
@@ -125,15 +126,13 @@ class Counters {
     const auto step = std::ranges::find_if(counter.defs, [&](Def def) { return is_inside(def); });
     if (step == counter.defs.end() || (!moves(counter, 1) && !moves(counter, -1))) return false;
     const auto before = [&](Def def) -> const std::set<Def>& {
-      return code_.operands({loop_.in, static_cast<std::size_t>(def)}).front().defs;
+      return stepped_by({loop_.in, static_cast<std::size_t>(def)}).defs;
     };
     const std::set<Def>& at_head = before(*step);
     const auto is_start_or_unit_step = [&](Def def) {
       if (!is_inside(def)) return integer_constant(loop_.in, {.defs = {def}}).has_value();
       const Point at{loop_.in, static_cast<std::size_t>(def)};
-      const auto by = at.op() == Opcode::iinc ? step_of(at)
-                                              : integer_constant(at.in, code_.operands(at).back());
-      return (by == 1 || by == -1) && before(def) == at_head;
+      return std::abs(step_of(at)) == 1 && before(def) == at_head;
     };
     return std::ranges::all_of(at_head, is_start_or_unit_step);
   }
@@ -159,14 +158,25 @@ class Counters {
            });
   }
 
-  /// Returns the constant that the instruction adds to its first operand, or 0.
+  [[nodiscard]] static bool adds(const Point& at) {
+    return at.op() == Opcode::iadd || at.op() == Opcode::ladd;
+  }
+
+  /// Returns the operand of a step that is not its constant.
+  const Word& stepped_by(const Point& step) {
+    const std::vector<Word>& words = code_.operands(step);
+    return adds(step) && integer_constant(step.in, words.front()) ? words.back() : words.front();
+  }
+
+  /// Returns the constant that the instruction adds to its other operand, or 0. Its size is at most 2.
   std::int64_t step_of(const Point& at) {
     if (const auto* by = std::get_if<classfile::Increment>(&at.instruction().operand))
-      return by->by;
-    const bool adds = at.op() == Opcode::iadd || at.op() == Opcode::ladd;
-    if (!adds && at.op() != Opcode::isub && at.op() != Opcode::lsub) return 0;
-    const std::int64_t n = integer_constant(at.in, code_.operands(at).back()).value_or(0);
-    return std::clamp<std::int64_t>(n, -1, 1) * (adds ? 1 : -1);
+      return std::clamp<std::int64_t>(by->by, -2, 2);
+    if (!adds(at) && at.op() != Opcode::isub && at.op() != Opcode::lsub) return 0;
+    const std::vector<Word>& words = code_.operands(at);
+    const Word& constant = &stepped_by(at) == &words.front() ? words.back() : words.front();
+    const std::int64_t n = integer_constant(at.in, constant).value_or(0);
+    return std::clamp<std::int64_t>(n, -2, 2) * (adds(at) ? 1 : -1);
   }
 
   /// The word has one initial value, and each iteration changes it only by steps in this direction.
@@ -182,11 +192,11 @@ class Counters {
       } else if (const Point at{loop_.in, static_cast<std::size_t>(def)};
                  steps.insert(at.index).second) {
         if (step_of(at) * direction <= 0) return false;
-        pending.append_range(code_.operands(at).front().defs);
+        pending.append_range(stepped_by(at).defs);
       }
     }
     const auto is_carried = [&](std::size_t step) {
-      return std::ranges::any_of(code_.operands({loop_.in, step}).front().defs,
+      return std::ranges::any_of(stepped_by({loop_.in, step}).defs,
                                  [&](Def def) { return is_inside(def); });
     };
     return initial.size() == 1 && std::ranges::all_of(steps, is_carried) &&

@@ -251,7 +251,8 @@ class RoleFinder {
     const bool returns_argument =
         steps != nullptr && !steps->body.empty() &&
         std::holds_alternative<syntax::Variable>(program_[steps->body.back()].node);
-    if ((role == MethodRole::kept && returns_argument) || m.name.starts_with("accepted-in-"))
+    if ((role == MethodRole::kept && returns_argument) || m.name.starts_with("accepted-in-") ||
+        (java_name(m.owner) == "java/util/HashMap" && may_be_lowered_as("restate$", m.name)))
       roles_.facts.insert(id);
   }
 

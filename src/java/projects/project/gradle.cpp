@@ -142,8 +142,10 @@ std::optional<ScriptTokens> applied_script(const ScriptStatement& statement) {
   const ScriptTokens before(statement.tokens.begin(), from);
   // Kotlin has a function of that name for every object.
   const ScriptTokens head = statement.context;
-  const bool is_in_block = before.empty() && !head.empty() && head.back().text == "apply" &&
-                           (head.size() == 1 || head[head.size() - 2].text != ".");
+  const bool is_of_other_object = head.size() > 2 && head[head.size() - 2].text == "." &&
+                                  !is_one_of(head[head.size() - 3], {"project", "rootProject"});
+  const bool is_in_block =
+      before.empty() && !head.empty() && head.back().text == "apply" && !is_of_other_object;
   if (from == statement.tokens.end() || (!is_in_block && !mentions(before, {"apply"}))) return {};
   return ScriptTokens(from + 1, statement.tokens.end());
 }
@@ -153,22 +155,27 @@ bool is_file(const fs::path& path) {
   return fs::is_regular_file(path, missing);
 }
 
+constexpr Words kOtherProjects = {"subprojects", "allprojects", "project", "configure"};
+
 enum class Statements : std::uint8_t { own, for_other_projects };
 
 void add_source_folders(const fs::path& script, Statements which, const fs::path& folder,
                         const fs::path& root, Declared& into, std::set<fs::path> applying = {}) {
   if (!applying.insert(script.lexically_normal()).second) return;
   for (const ScriptStatement& statement : statements_of_script(script)) {
-    const bool is_for_folder =
-        which == Statements::own ||
-        mentions(statement.context, {"subprojects", "allprojects", "project", "configure"});
+    const bool is_for_others = mentions(statement.context, kOtherProjects) ||
+                               mentions(ScriptTokens(statement.tokens).first(1), kOtherProjects);
+    const bool is_for_folder = which == Statements::own || is_for_others;
     if (const auto other = applied_script(statement)) {
       const auto applied = FileExpressions(is_for_folder ? folder : root, root).evaluated(*other);
       for (const fs::path& path : applied.paths)
         add_source_folders(path, is_for_folder ? Statements::own : which, folder, root, into,
                            applying);
-      const bool is_found = applied.is_whole && (mentions(statement.context, {"exists"}) ||
-                                                 std::ranges::all_of(applied.paths, is_file));
+      // A block for other projects need not mean this one.
+      const bool may_be_absent = is_for_others || mentions(statement.context, {"exists"}) ||
+                                 mentions(statement.tokens, {"exists"});
+      const bool is_found =
+          applied.is_whole && (may_be_absent || std::ranges::all_of(applied.paths, is_file));
       if (is_for_folder && !is_found)
         into.gaps.push_back(
             {kGradleBuild,
@@ -210,7 +217,9 @@ class SettingsReader {
         return t.kind == ScriptToken::Kind::name && is_one_of(t, {"include", "includeFlat"});
       });
       bool is_resolved = true;
-      if (const auto value = new_project_folder(statement.tokens))
+      if (mentions(statement.context, {"beforeProject", "afterProject", "allprojects"}))
+        is_resolved = !applied_script(statement) && !new_source_folders(statement);
+      else if (const auto value = new_project_folder(statement.tokens))
         is_resolved = move_project(statement, *value);
       else if (const auto other = applied_script(statement))
         is_resolved = apply(*other);

@@ -42,6 +42,18 @@ bool overrides_method_of(const syntax::Program& program, const syntax::Class& of
 struct TypeTests {
   bool asks_for_class = false;
   std::map<syntax::ClassId, std::string> types{};  // of casts, `instanceof`s and handlers
+
+  /// A class of the input stands for the subtype if both give the same answer to each test.
+  bool tell_apart(const syntax::Program& program, const syntax::Class& input,
+                  const std::string& subtype, classfile::Hierarchy& hierarchy) const {
+    const auto answers_alike = [&](syntax::ClassId c) {
+      return std::ranges::all_of(types, [&](const auto& type) {
+        return hierarchy.is_below(subtype, type.second) == is_subclass(program, c, type.first);
+      });
+    };
+    return asks_for_class ||
+           (!types.empty() && std::ranges::none_of(input.concrete, answers_alike));
+  }
 };
 
 /// The JDK's code tests many objects, so only its tests of that very type count.
@@ -140,55 +152,49 @@ bool LeftOutSubtypes::has_other_method(const Target& target, const syntax::Class
   return false;
 }
 
+std::set<std::string> LeftOutSubtypes::differing_from(
+    const Target& target, const syntax::Class& input, const std::string& name,
+    const std::set<std::string_view>& known) const {
+  classfile::Hierarchy hierarchy(classes_, analysis::no_built_in);
+  const TypeTests tests = type_tests_on(target, input);
+  std::vector<std::string_view> pending{name};
+  // Of all classes below a type of the JDK, only those below a tested type of the project count.
+  for (const std::string& type : tests.types | std::views::values)
+    if (classfile::is_of_the_runtime(name) && hierarchy.is_below(type, name))
+      pending.push_back(type);
+  std::set<std::string> all;
+  for (std::set<std::string_view> seen; !pending.empty();) {
+    const auto [begin, end] = by_supertype_.equal_range(pending.back());
+    const auto [first, last] = lambdas_.equal_range(pending.back());
+    pending.pop_back();
+    for (const Lambda& lambda : std::ranges::subrange(first, last) | std::views::values)
+      if (!known.contains(lambda.in) && calls_method_of(target.program, input, lambda.method))
+        all.insert("of a lambda in " + classfile::java_name(lambda.in));
+    for (const auto* subtype : std::ranges::subrange(begin, end) | std::views::values) {
+      if (!seen.insert(subtype->name).second) continue;
+      pending.push_back(subtype->name);
+      if (!known.contains(subtype->name) &&
+          (tests.tell_apart(target.program, input, std::string(subtype->name), hierarchy) ||
+           has_other_method(target, input, *subtype)))
+        all.insert(classfile::java_name(subtype->name));
+    }
+  }
+  return all;
+}
+
 std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
                                                  const std::vector<std::string>& offered) const {
   const lower::JavaNames& names = *java_of(target);
-  const std::set<std::string_view> lowered(std::from_range, names.classes | std::views::values);
-  const auto is_left_out = [&](std::string_view name) {
-    return !lowered.contains(name) && !std::ranges::contains(offered, name);
-  };
-  classfile::Hierarchy hierarchy(classes_, analysis::no_built_in);
+  std::set<std::string_view> known(std::from_range, names.classes | std::views::values);
+  known.insert_range(offered);
   std::vector<std::string> all;
   for (const syntax::Class* input : input_types(target.program, names)) {
     const auto name = names.classes.find(input->name);
-    if (name == names.classes.end()) continue;
-    const bool is_of_jdk = classfile::is_of_the_runtime(name->second);
-    if (!is_of_jdk && !by_supertype_.contains(name->second) && !lambdas_.contains(name->second))
+    if (name == names.classes.end() ||
+        !(classfile::is_of_the_runtime(name->second) || by_supertype_.contains(name->second) ||
+          lambdas_.contains(name->second)))
       continue;
-    const TypeTests tests = type_tests_on(target, *input);
-    // A class of the input stands for the subtype if both give the same answer to each test.
-    const auto is_told_apart = [&](const std::string& subtype) {
-      const auto answers_alike = [&](syntax::ClassId c) {
-        return std::ranges::all_of(tests.types, [&](const auto& type) {
-          return hierarchy.is_below(subtype, type.second) ==
-                 is_subclass(target.program, c, type.first);
-        });
-      };
-      return tests.asks_for_class ||
-             (!tests.types.empty() && std::ranges::none_of(input->concrete, answers_alike));
-    };
-    std::set<std::string_view> seen;
-    std::set<std::string> overriding;
-    std::vector<std::string_view> pending{name->second};
-    // Of all classes below a type of the JDK, only those below a tested type of the project count.
-    if (is_of_jdk)
-      for (const std::string& type : tests.types | std::views::values)
-        if (hierarchy.is_below(type, name->second)) pending.push_back(type);
-    while (!pending.empty()) {
-      const auto [begin, end] = by_supertype_.equal_range(pending.back());
-      const auto [first, last] = lambdas_.equal_range(pending.back());
-      pending.pop_back();
-      for (const Lambda& lambda : std::ranges::subrange(first, last) | std::views::values)
-        if (is_left_out(lambda.in) && calls_method_of(target.program, *input, lambda.method))
-          overriding.insert("of a lambda in " + classfile::java_name(lambda.in));
-      for (const auto* subtype : std::ranges::subrange(begin, end) | std::views::values) {
-        if (!seen.insert(subtype->name).second) continue;
-        pending.push_back(subtype->name);
-        if (is_left_out(subtype->name) && (is_told_apart(std::string(subtype->name)) ||
-                                           has_other_method(target, *input, *subtype)))
-          overriding.insert(classfile::java_name(subtype->name));
-      }
-    }
+    const std::set<std::string> overriding = differing_from(target, *input, name->second, known);
     if (overriding.empty()) continue;
     const std::string more =
         overriding.size() == 1 ? "" : fmt::format(" and {} more", overriding.size() - 1);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,11 @@ class LeftOutSubtypes {
   };
 
   void add_lambdas_of(const classfile::ClassFile& c);
+  /// Returns the subtypes of an input's class, other than the known ones, on which the target may behave in a new way.
+  [[nodiscard]] std::set<std::string> differing_from(const Target& target,
+                                                     const syntax::Class& input,
+                                                     const std::string& name,
+                                                     const std::set<std::string_view>& known) const;
   [[nodiscard]] bool has_other_method(const Target& target, const syntax::Class& input,
                                       const classfile::ClassFile& subtype) const;
 

@@ -10,6 +10,7 @@
 #include <heapsum/explore/concrete.hpp>
 #include <heapsum/syntax/assumptions.hpp>
 #include <heapsum/task/desk.hpp>
+#include <heapsum/task/reasons.hpp>
 
 #include "ownership/ownership.hpp"
 #include "structure.hpp"
@@ -100,7 +101,7 @@ void branch_at(syntax::ExprId read, Variant& in) {
   in.target.program.exprs[read.index()].node = branch;
 }
 
-/// Notes whether a run writes one of the fields outside the initializers, in an object of the input or of an initializer.
+/// Notes whether a run changes one of the fields outside the initializers, in an object of the input or of an initializer.
 class OldObjectWrites {
  public:
   OldObjectWrites(const syntax::Program& checkers, const syntax::Roles& roles,
@@ -120,13 +121,25 @@ class OldObjectWrites {
     const auto f = eval != nullptr ? syntax::field_written_by(program_, eval->expr) : std::nullopt;
     if (initializing_ || !f || !fields_.contains(*f)) return;
     const syntax::Node& node = program_[eval->expr].node;
-    const auto* cell = std::get_if<syntax::WriteElement>(&node);
-    const semantics::Location holder =
-        object_in(c.env[cell != nullptr ? cell->array : std::get<syntax::WriteField>(node).object]);
-    has_write |= holder.is_input() || old_.contains(holder);
+    const auto* write = std::get_if<syntax::WriteField>(&node);
+    const semantics::Location holder = object_in(
+        c.env[write != nullptr ? write->object : std::get<syntax::WriteElement>(node).array]);
+    if (!holder.is_input() && !old_.contains(holder)) return;
+    if (write == nullptr)
+      writes_cell_ = true;
+    else
+      before_.try_emplace({holder, write->slot}, c.heap[holder].fields[write->slot.index()]);
   }
 
-  bool has_write = false;
+  /// A model may store a number again, to make it a literal.
+  [[nodiscard]] bool has_changed(const semantics::Heap& end) const {
+    return writes_cell_ || std::ranges::any_of(before_, [&](const auto& field) {
+             const auto& [holder, slot] = field.first;
+             const auto* was = std::get_if<guard::NumberTerm>(&field.second);
+             const auto* is = std::get_if<guard::NumberTerm>(&end[holder].fields[slot.index()]);
+             return was == nullptr || is == nullptr || was->value() != is->value();
+           });
+  }
 
  private:
   const syntax::Program& program_;
@@ -135,11 +148,16 @@ class OldObjectWrites {
   std::set<semantics::Location> old_;
   std::optional<std::size_t> initializing_;  // the depth of the continuation at the start
   std::size_t made_ = 0;
+  std::map<std::pair<semantics::Location, syntax::FieldSlot>, semantics::Value> before_;
+  bool writes_cell_ = false;
 };
 
-/// Tests one input of each path on which the checkers of `alone` hold. False also if the search or an input is missing.
-bool all_valid_inputs(const task::Task& task, const programs::Target& alone,
-                      const std::function<bool(const semantics::InputHeap&, std::uint64_t)>& test) {
+enum class Tested : std::uint8_t { not_shown, within_bounds, as_far_as_asked };
+
+/// Tests one input of each path on which the checkers of `alone` hold.
+Tested on_valid_inputs(
+    const task::Task& task, const programs::Target& alone, const task::BoundKinds& accepted,
+    const std::function<bool(const semantics::InputHeap&, std::uint64_t)>& test) {
   task::Task lazy = lazily(task, alone);
   lazy.settings.budget.max_work = lazy.settings.budget.work_share =
       std::min(kWorkOfMarks, task.settings.budget.max_work.value_or(kWorkOfMarks));
@@ -152,13 +170,19 @@ bool all_valid_inputs(const task::Task& task, const programs::Target& alone,
     holds = input && test(*input, path.steps + kStepsBeyondMarks);
   };
   hooks.is_enough = [&](const explore::Result&) { return !holds; };
-  return desk.search(desk.budget(), hooks, {}).stop == explore::Stop::finished && holds;
+  const explore::Result result = desk.search(desk.budget(), hooks, {});
+  if (result.stop != explore::Stop::finished || !holds) return Tested::not_shown;
+  return std::ranges::all_of(task::gaps_of_search(lazy, result, accepted),
+                             &report::Gap::is_accepted)
+             ? Tested::as_far_as_asked
+             : Tested::within_bounds;
 }
 
 }  // namespace
 
 std::optional<bool> writes_if_valid(const task::Task& task, const syntax::Roles& roles,
-                                    const std::set<syntax::FieldOf>& fields) {
+                                    const std::set<syntax::FieldOf>& fields,
+                                    const task::BoundKinds& accepted) {
   Variant alone(task.target);
   alone.target.program = syntax::assumptions_alone(task.program());
   bool has_write = false;
@@ -168,12 +192,14 @@ std::optional<bool> writes_if_valid(const task::Task& task, const syntax::Roles&
     explore::follow_concretely(
         alone.target.program, input, most_steps,
         [&](const guard::Terms&, const semantics::Config& c) { writes.see(c); },
-        [&](const guard::Terms&, const semantics::Config&) { has_ended = true; });
-    has_write = writes.has_write;
+        [&](const guard::Terms&, const semantics::Config& end) {
+          has_ended = true;
+          has_write = writes.has_changed(end.heap);
+        });
     return has_ended && !has_write;
   };
-  if (all_valid_inputs(task, alone.target, has_none)) return false;
-  return has_write ? std::optional(true) : std::nullopt;
+  const Tested tested = on_valid_inputs(task, alone.target, accepted, has_none);
+  return has_write || tested == Tested::as_far_as_asked ? std::optional(has_write) : std::nullopt;
 }
 
 bool is_mark(const task::Task& task, const std::vector<syntax::ExprId>& code,
@@ -190,10 +216,10 @@ bool is_mark(const task::Task& task, const std::vector<syntax::ExprId>& code,
       branch_at(e, branching);
   }
   FlagUse use(checkers, std::move(accesses), flag.second);
-  return all_valid_inputs(task, branching.target,
-                          [&](const semantics::InputHeap& input, std::uint64_t most_steps) {
-                            return use.add_run(input, most_steps) && !use.carries_value();
-                          });
+  const auto carries_nothing = [&](const semantics::InputHeap& input, std::uint64_t most_steps) {
+    return use.add_run(input, most_steps) && !use.carries_value();
+  };
+  return on_valid_inputs(task, branching.target, {}, carries_nothing) != Tested::not_shown;
 }
 
 }  // namespace heapsum::check

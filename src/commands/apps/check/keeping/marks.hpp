@@ -16,9 +16,10 @@ namespace heapsum::check {
 bool is_mark(const task::Task& task, const std::vector<syntax::ExprId>& code,
              const syntax::FieldOf& flag);
 
-/// On some valid input within the bounds, the checkers write one of these instance fields in an object that exists already.
-/// Returns nothing if no such write was seen, and not all those inputs were tried.
+/// On some valid input, the checkers change one of these instance fields in an object that exists already.
+/// Returns nothing if no change was seen, and the search has left inputs out that are not beyond an accepted bound.
 std::optional<bool> writes_if_valid(const task::Task& task, const syntax::Roles& roles,
-                                    const std::set<syntax::FieldOf>& fields);
+                                    const std::set<syntax::FieldOf>& fields,
+                                    const task::BoundKinds& accepted);
 
 }  // namespace heapsum::check

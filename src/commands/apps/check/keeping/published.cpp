@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include <heapsum/analysis/code.hpp>
+#include <heapsum/analysis/jdk.hpp>
 #include <heapsum/classfile/bytecode.hpp>
 #include <heapsum/classfile/call_sites/lambdas.hpp>
 #include <heapsum/classfile/descriptor.hpp>
@@ -35,14 +37,33 @@ bool names_class(std::string_view type, std::string_view name) {
   return type.contains(fmt::format("L{};", name)) || type.contains(fmt::format("L{}<", name));
 }
 
-/// Callers can read a static field of the class, and one of its fields or results has the checked class in its type.
+/// A static field of the class holds objects of the checked class in an array or a collection, or callers can read one and go on to
+/// such an object.
 bool offers(const classfile::ClassFile& other, std::string_view checked) {
+  const auto holds_many = [&](const classfile::Field& f) {
+    return f.flags.is_static() && names_class(declared_type(f).substr(1), checked);
+  };
   const auto gives_one = [&](const auto& member) {
     return !member.flags.is_private() && names_class(declared_type(member), checked);
   };
-  return std::ranges::any_of(other.fields, is_shared) &&
-         (std::ranges::any_of(other.fields, gives_one) ||
-          std::ranges::any_of(other.methods, gives_one));
+  return std::ranges::any_of(other.fields, holds_many) ||
+         (classfile::is_nameable_outside(other) && std::ranges::any_of(other.fields, is_shared) &&
+          (std::ranges::any_of(other.fields, gives_one) ||
+           std::ranges::any_of(other.methods, gives_one)));
+}
+
+/// The value that the instruction reads is stored in an array, passed to another class, or returned by a private method.
+bool is_handed_on(analysis::Code& code, const analysis::Point& read) {
+  using enum classfile::Opcode;
+  return std::ranges::any_of(analysis::points_of(read.in), [&](const analysis::Point& use) {
+    const bool hands_on =
+        use.op() == aastore || use.op() == invokedynamic ||
+        (use.op() == areturn && read.in.method->flags.is_private()) ||
+        (classfile::is_call(use.op()) && use.called().owner.name != read.field().owner.name);
+    return hands_on && std::ranges::any_of(code.operands(use), [&](const analysis::Word& word) {
+             return word.defs.contains(static_cast<analysis::Def>(read.index));
+           });
+  });
 }
 
 /// Follows an initializer through the code of its nest, up to the checked methods, whose results are valid.
@@ -51,7 +72,7 @@ class InitializerCode {
   InitializerCode(classfile::ClassPath& classes, const classfile::ClassFile& checked)
       : classes_(classes), checked_(checked) {}
 
-  /// It calls a private constructor of the checked class, writes a field of such an object, or reads a reference in one.
+  /// It calls a private constructor of the checked class, writes a field of such an object, or reads a part of one.
   bool bypasses_checked_methods(const classfile::ClassFile& of) && {
     reach(of.name, "<clinit>", "()V");
     code_.walk([&](const Place& place, std::size_t) {
@@ -93,9 +114,15 @@ class InitializerCode {
     if (i.opcode != getstatic && i.opcode != getfield && i.opcode != putfield) return;
     const classfile::FieldRef& f = field_of(file, i);
     const bool is_own = f.owner.name == checked_.name;
+    const bool may_change = f.type.dimensions > 0 ||
+                            (f.type.is_reference() && !analysis::is_value_class(f.type.class_name));
+    const auto is_unchecked_constant = [&](const classfile::Field& one) {
+      return one.name == f.name && !is_shared(one) &&
+             names_class(declared_type(one), checked_.name);
+    };
     if (i.opcode != getstatic)
-      bypasses_ |= is_own && (i.opcode == putfield || f.type.is_reference());
-    else if (f.type.is_reference() && !(is_own && is_published(classes_, f.owner.name, f.name)))
+      bypasses_ |= is_own && (i.opcode == putfield || may_change);
+    else if (may_change && (!is_own || std::ranges::any_of(checked_.fields, is_unchecked_constant)))
       reach(f.owner.name, "<clinit>", "()V");
   }
 
@@ -110,19 +137,19 @@ class InitializerCode {
 bool is_published(classfile::ClassPath& classes, std::string_view owner, std::string_view field) {
   const classfile::ClassFile* file = file_named(classes, owner);
   if (file == nullptr) return false;
-  const auto reads_it = [&](const classfile::Instruction& i) {
-    return (i.opcode == classfile::Opcode::getstatic || i.opcode == classfile::Opcode::getfield) &&
-           field_of(*file, i).owner.name == owner && field_of(*file, i).name == field;
-  };
-  // A result of the class itself is asserted.
-  const auto returns_it = [&](const classfile::Method& m) {
-    return m.code && names_class(declared_type(m).substr(1), owner) &&
-           std::ranges::any_of(m.code->instructions, reads_it);
-  };
-  return std::ranges::any_of(file->methods, returns_it) ||
-         std::ranges::any_of(file->fields, [&](const classfile::Field& f) {
-           return f.name == field && is_shared(f);
-         });
+  const auto f = std::ranges::find(file->fields, field, &classfile::Field::name);
+  if (f == file->fields.end() || !f->type.is_reference()) return false;
+  if (f->flags.is_static() &&
+      (!f->flags.is_private() || f->descriptor != fmt::format("L{};", owner)))
+    return true;
+  classfile::Hierarchy hierarchy(classes, analysis::no_built_in);
+  analysis::Code code(hierarchy, {std::string(owner)});
+  return std::ranges::any_of(code.accesses(*f), [&](const analysis::Point& at) {
+    return at.op() == classfile::Opcode::getstatic
+               ? is_handed_on(code, at)
+               : at.op() == classfile::Opcode::getfield &&
+                     names_class(declared_type(*at.in.method).substr(1), owner);
+  });
 }
 
 std::optional<std::string> other_class_with_constant(classfile::ClassPath& classes,
@@ -137,8 +164,7 @@ std::optional<std::string> other_class_with_constant(classfile::ClassPath& class
     const classfile::ClassFile* other = file_named(classes, name);
     if (other == nullptr || found) return;
     for (const classfile::InnerClass& nested : other->inner_classes)
-      if (nested.inner.starts_with(outermost + "$") && !nested.flags.is_private())
-        nest.reach(nested.inner);
+      if (nested.inner.starts_with(outermost + "$")) nest.reach(nested.inner);
     if (other != own && offers(*other, checked) &&
         InitializerCode(classes, *own).bypasses_checked_methods(*other))
       found = classfile::java_name(name);

@@ -10,7 +10,9 @@
 
 namespace heapsum::check {
 
-/// The field is static and not private, or a method reads it and returns an array or a collection of its class.
+/// Callers may get what the field holds, other than as an asserted result. That is so if a static field is not private, has another
+/// type than its class, or has a value that goes into an array or to other code. An instance field counts if a method reads it, and
+/// returns an array or a collection of its class.
 bool is_published(classfile::ClassPath& classes, std::string_view owner, std::string_view field);
 
 /// Returns another class of the same nest whose initializer may leave an unchecked object where callers get it. The program of a

@@ -113,7 +113,8 @@ bool leaves_valid_inputs_alone(const programs::Target& target) {
 
 }  // namespace
 
-std::optional<verdict::Premise> premise_of_writing_checker(const task::Task& task) {
+std::optional<verdict::Premise> premise_of_writing_checker(const task::Task& task,
+                                                           const task::BoundKinds& accepted) {
   const programs::Target& target = task.target;
   const syntax::Program& program = target.program;
   if (!syntax::keeps_invariants(program)) return {};
@@ -155,7 +156,7 @@ std::optional<verdict::Premise> premise_of_writing_checker(const task::Task& tas
       std::ranges::any_of(of_jdk, [&](const syntax::FieldOf& f) { return of_method.contains(f); });
   // The JDK's code has many writes that a call does not reach, and reads each of its fields.
   if (!of_jdk.empty() && !leaves_valid_inputs_alone(target) &&
-      writes_if_valid(task, roles, of_jdk).value_or(is_read_by_method))
+      writes_if_valid(task, roles, of_jdk, accepted).value_or(is_read_by_method))
     return premise_on("an object of the JDK");
   return {};
 }

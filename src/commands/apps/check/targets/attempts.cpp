@@ -191,7 +191,8 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
     add_proofs_of_searched(task, beyond, induction, reporter_, checked);
     search_other_passes(task, java, beyond, reporter_, checked);
     if (!beyond.opinion_on) add_ownership(at, task, checked);
-    if (auto premise = premise_of_writing_checker(task)) checked.table.add(*std::move(premise));
+    if (auto premise = premise_of_writing_checker(task, settings_.accepted))
+      checked.table.add(*std::move(premise));
     if (auto premise = list.java && java_of(target)
                            ? premise_of_constants(task, list.java->classes())
                            : std::nullopt)

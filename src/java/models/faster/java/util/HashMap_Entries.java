@@ -93,9 +93,12 @@ abstract class HashMap_Entries<K, V> extends AbstractMap_Made {
 
   private int knownSize() {
     int known = HeapsumKeys.literal(size, entries$.count);
-    if (made$) size = known;
+    if (made$) restate$(this, known);
     return known;
   }
+
+  /** Stores the size that the map has already, as a literal. */
+  private static void restate$(HashMap_Entries<?, ?> map, int known) { map.size = known; }
 
   public int size() { return size; }
 
