@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 4.4)
 project(heapsum VERSION 0.11.0 LANGUAGES CXX)
-set(HEAPSUM_DATE 2027-01-09)  # of this version
+set(HEAPSUM_DATE 2027-01-10)  # of this version
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
   message(FATAL_ERROR "heapsum needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. See docs/install.md.")

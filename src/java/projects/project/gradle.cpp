@@ -155,7 +155,18 @@ bool is_file(const fs::path& path) {
   return fs::is_regular_file(path, missing);
 }
 
-constexpr Words kOtherProjects = {"subprojects", "allprojects", "project", "configure"};
+bool is_for_other_projects(const ScriptStatement& statement) {
+  const Words heads = {"subprojects", "allprojects", "project", "configure"};
+  return mentions(statement.context, heads) ||
+         (!statement.tokens.empty() && is_one_of(statement.tokens.front(), heads));
+}
+
+/// The script may be absent if the build tests for it, and a statement for other projects need not mean this one.
+bool is_found(const FileExpressions::Value& script, const ScriptStatement& applying) {
+  return script.is_whole &&
+         (is_for_other_projects(applying) || mentions(applying.context, {"exists"}) ||
+          mentions(applying.tokens, {"exists"}) || std::ranges::all_of(script.paths, is_file));
+}
 
 enum class Statements : std::uint8_t { own, for_other_projects };
 
@@ -163,20 +174,13 @@ void add_source_folders(const fs::path& script, Statements which, const fs::path
                         const fs::path& root, Declared& into, std::set<fs::path> applying = {}) {
   if (!applying.insert(script.lexically_normal()).second) return;
   for (const ScriptStatement& statement : statements_of_script(script)) {
-    const bool is_for_others = mentions(statement.context, kOtherProjects) ||
-                               mentions(ScriptTokens(statement.tokens).first(1), kOtherProjects);
-    const bool is_for_folder = which == Statements::own || is_for_others;
+    const bool is_for_folder = which == Statements::own || is_for_other_projects(statement);
     if (const auto other = applied_script(statement)) {
       const auto applied = FileExpressions(is_for_folder ? folder : root, root).evaluated(*other);
       for (const fs::path& path : applied.paths)
         add_source_folders(path, is_for_folder ? Statements::own : which, folder, root, into,
                            applying);
-      // A block for other projects need not mean this one.
-      const bool may_be_absent = is_for_others || mentions(statement.context, {"exists"}) ||
-                                 mentions(statement.tokens, {"exists"});
-      const bool is_found =
-          applied.is_whole && (may_be_absent || std::ranges::all_of(applied.paths, is_file));
-      if (is_for_folder && !is_found)
+      if (is_for_folder && !is_found(applied, statement))
         into.gaps.push_back(
             {kGradleBuild,
              fmt::format("{}:{} applies a script that heapsum cannot find, so code may be missing",

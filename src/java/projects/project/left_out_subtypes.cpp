@@ -56,51 +56,65 @@ struct TypeTests {
   }
 };
 
-/// The JDK's code tests many objects, so only its tests of that very type count.
-TypeTests type_tests_on(const Target& target, const syntax::Class& input) {
-  const syntax::Program& program = target.program;
-  const auto& names = java_of(target)->classes;
-  TypeTests all;
-  const auto add = [&](syntax::ClassId type) {
-    if (const auto name = names.find(program[type].name);
-        name != names.end() && !std::ranges::contains(input.is_a, type))
-      all.types.emplace(type, name->second);
-  };
-  const auto is_of_jdk = [&](const syntax::Method& m) {
-    const auto owner = names.find(program[m.owner].name);
-    return owner == names.end() || classfile::is_of_the_runtime(owner->second);
-  };
-  for (const syntax::Method& m : program.methods) {
-    if (m.kind == syntax::Method::Kind::abstract) continue;
-    const auto may_be_input = [&](syntax::ExprId e) {
-      const syntax::Type type = program[e].type;
-      return type.kind == syntax::Type::Kind::object &&
-             (is_of_jdk(m) ? &program[type.of] == &input
-                           : std::ranges::contains(input.is_a, type.of));
-    };
-    const auto asks_for_class = [&](const syntax::Invoke& call) {
-      const syntax::Method& called = program[call.target];
-      const auto is_called = [&](std::string_view name) {
-        return is_of_jdk(called) && lower::may_be_lowered_as(name, called.name);
-      };
-      return (is_called("getClass") || is_called("isInstance") || is_called("cast")) &&
-             (std::ranges::any_of(call.arguments, may_be_input) ||
-              (!call.of_class && may_be_input(call.object)));
-    };
-    for (const syntax::ExprId e : syntax::subexpressions(program, m.body)) {
-      const syntax::Node& node = program[e].node;
-      if (const auto* cast = std::get_if<syntax::Cast>(&node); cast && may_be_input(cast->object))
-        add(cast->of);
-      if (const auto* is = std::get_if<syntax::InstanceOf>(&node); is && may_be_input(is->object))
-        add(is->of);
-      if (const auto* guarded = std::get_if<syntax::Try>(&node); guarded && !is_of_jdk(m))
-        for (const syntax::Catch& handler : guarded->handlers) add(handler.of);
-      if (const auto* call = std::get_if<syntax::Invoke>(&node))
-        all.asks_for_class |= asks_for_class(*call);
-    }
+/// Finds those tests in the code of a target.
+class TypeTestFinder {
+ public:
+  TypeTestFinder(const Target& target, const syntax::Class& input)
+      : program_(target.program), names_(*java_of(target)), input_(input) {}
+
+  TypeTests all() && {
+    for (const syntax::Method& m : program_.methods)
+      if (m.kind != syntax::Method::Kind::abstract)
+        for (const syntax::ExprId e : syntax::subexpressions(program_, m.body))
+          see(program_[e].node, is_of_jdk(m));
+    return std::move(found_);
   }
-  return all;
-}
+
+ private:
+  [[nodiscard]] bool is_of_jdk(const syntax::Method& m) const {
+    const auto owner = names_.classes.find(program_[m.owner].name);
+    return owner == names_.classes.end() || classfile::is_of_the_runtime(owner->second);
+  }
+
+  [[nodiscard]] bool asks_for_class(const syntax::Method& called) const {
+    const auto is_called = [&](std::string_view name) {
+      return lower::may_be_lowered_as(name, called.name);
+    };
+    return (is_called("getClass") || is_called("isInstance") || is_called("cast")) &&
+           is_of_jdk(called);
+  }
+
+  void add(syntax::ClassId type) {
+    if (const auto name = names_.classes.find(program_[type].name);
+        name != names_.classes.end() && !std::ranges::contains(input_.is_a, type))
+      found_.types.emplace(type, name->second);
+  }
+
+  /// The JDK's code tests many objects, so only its tests of that very type count.
+  void see(const syntax::Node& node, bool is_in_jdk) {
+    const auto may_be_input = [&](syntax::ExprId e) {
+      const syntax::Type type = program_[e].type;
+      return type.kind == syntax::Type::Kind::object &&
+             (is_in_jdk ? &program_[type.of] == &input_
+                        : std::ranges::contains(input_.is_a, type.of));
+    };
+    if (const auto* cast = std::get_if<syntax::Cast>(&node); cast && may_be_input(cast->object))
+      add(cast->of);
+    if (const auto* is = std::get_if<syntax::InstanceOf>(&node); is && may_be_input(is->object))
+      add(is->of);
+    if (const auto* guarded = std::get_if<syntax::Try>(&node); guarded && !is_in_jdk)
+      for (const syntax::Catch& handler : guarded->handlers) add(handler.of);
+    if (const auto* call = std::get_if<syntax::Invoke>(&node);
+        call && asks_for_class(program_[call->target]))
+      found_.asks_for_class |= std::ranges::any_of(call->arguments, may_be_input) ||
+                               (!call->of_class && may_be_input(call->object));
+  }
+
+  const syntax::Program& program_;
+  const lower::JavaNames& names_;
+  const syntax::Class& input_;
+  TypeTests found_;
+};
 
 }  // namespace
 
@@ -156,7 +170,7 @@ std::set<std::string> LeftOutSubtypes::differing_from(
     const Target& target, const syntax::Class& input, const std::string& name,
     const std::set<std::string_view>& known) const {
   classfile::Hierarchy hierarchy(classes_, analysis::no_built_in);
-  const TypeTests tests = type_tests_on(target, input);
+  const TypeTests tests = TypeTestFinder(target, input).all();
   std::vector<std::string_view> pending{name};
   // Of all classes below a type of the JDK, only those below a tested type of the project count.
   for (const std::string& type : tests.types | std::views::values)

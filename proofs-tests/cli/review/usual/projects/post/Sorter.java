@@ -14,5 +14,4 @@ public class Sorter {
   public static int listed(ArrayList<Letter> all) {
     return all == null || all.isEmpty() || all.get(0) == null ? 0 : 100 / all.get(0).stamps();
   }
-  public static int bucket(Object key) { return key == null ? 0 : key.hashCode() & 15; }
 }
