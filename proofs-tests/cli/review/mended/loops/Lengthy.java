@@ -3,11 +3,6 @@
 public class Lengthy {
   private int rounds = 50_000_000;
   private int rounds() { return 50_000_000; }
-  public static int countdown(int n) {
-    int sum = 0;
-    for (int i = n; i != 0; i--) sum += i;
-    return sum;
-  }
   public static long wide() {
     long sum = 0;
     for (long i = 0; i != 300_000_000L; i++) sum += i;

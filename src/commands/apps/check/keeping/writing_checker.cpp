@@ -157,7 +157,7 @@ std::optional<verdict::Premise> premise_of_writing_checker(const task::Task& tas
   // The JDK's code has many writes that a call does not reach, and reads each of its fields.
   if (!of_jdk.empty() && !leaves_valid_inputs_alone(target) &&
       writes_if_valid(task, roles, of_jdk, accepted).value_or(is_read_by_method))
-    return premise_on("an object of the JDK");
+    return premise_on("an array or an object of the JDK");
   return {};
 }
 

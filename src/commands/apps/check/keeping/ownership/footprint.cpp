@@ -280,7 +280,8 @@ bool Footprint::has_any(ClassId c, const std::set<ClassId>& declaring) const {
 
 bool Footprint::is_confined(const FieldOf& f) const {
   return !exposed &&
-         (is_of_library(f) || (open_.contains(f.first) && !is_subclass(program, of, f.first)));
+         (is_of_library(f) || (open_.contains(f.first) && roles.unchecked.contains(f.first) &&
+                               !is_subclass(program, of, f.first)));
 }
 
 bool Footprint::is_container(ClassId c) const {
