@@ -63,7 +63,7 @@ std::optional<Rung> rung_above(Rung rung, const Foothold& last, const Leeway& le
 std::vector<Rung> leaps_from(const Rung& rung, const Foothold& last, const Leeway& leeway);
 
 /// The turns of single paths and of merging on one rung. Single paths pause at a number of paths that at least doubles, and resume
-/// from their bookmark. Merging starts anew in each turn, with a third of the work that single paths have used so far.
+/// from their bookmark. Merging starts anew in each turn, with the work that single paths have used so far.
 class Race {
  public:
   /// Merging can gain nothing that matters while single paths have used less, so they do not pause before.

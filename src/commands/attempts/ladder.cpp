@@ -136,7 +136,7 @@ std::optional<Rung> Race::of_merging(Rung rung) {
   constexpr Work kMostBesideProgress = 3'000'000;
   constexpr double kHopelessPart = 0.01;  // single paths will hardly end within the limit
   if (!paths_ || single_ < kFirstShare) return {};
-  Work share = single_ / 3;  // its queries are harder, so a unit takes about three times as long
+  Work share = single_;
   const Work left = rung.how.budget.work().value_or(~Work{0});
   if (const Bookmark& paused = *rung.how.budget.bookmark;
       paused.nodes.empty() || part_done(paused) >= kHopelessPart) {
