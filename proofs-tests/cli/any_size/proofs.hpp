@@ -25,7 +25,8 @@ inline ToolRun by_proof_alone(const std::string& file, const std::string& entry,
 /// The method passes, or has a proof that leaves nothing open but the depth of its recursion.
 inline bool passes_but_for_depth(const ToolRun& run) {
   const std::regex other_reason(
-      "\n  - (?!its recursion may grow|not counted|not covered|it is not proved for objects of a "
+      "\n  - (?!its recursion may grow|not counted|not covered|contents:|it is not proved for "
+      "objects of a "
       "subclass)");
   return run.exit_code == 0 || (run.exit_code == 5 && says(run, "its recursion may grow") &&
                                 !std::regex_search(run.out, other_reason));
