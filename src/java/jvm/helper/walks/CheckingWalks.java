@@ -113,7 +113,7 @@ final class CheckingWalks extends Walks {
         Object o = run.results.get(holder.number());
         Method m = o == null ? null : run.version.invariant(name);
         Class<?> type = m == null ? null : Modifier.isStatic(m.getModifiers()) ? m.getParameterTypes()[0] : m.getDeclaringClass();
-        if (type == null || !type.isInstance(o) || !Members.isOfProgram(holder.callable.result.raw) || !isFalse(m, o, keeps && !run.isLong)) continue;
+        if (type == null || !type.isInstance(o) || !Members.isOfProgram(holder.callable.result.raw) || !isFalse(m, o, keeps && !run.isLong && !run.hasLongCall)) continue;
         Term call = new Term(Term.Kind.CALL, name, Value.of('I', -1), List.of(holder.result()));
         call.callable = new Members.Callable(new Typed(m.getDeclaringClass(), List.of()), m, Integer.class);
         return call;

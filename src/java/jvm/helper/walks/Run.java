@@ -28,7 +28,7 @@ final class Run {
   /** The call could not be made, or its end says nothing about the program. */
   static final Value VOID = new Value(THROWN, 0, "");
   private static final int WORK_OF_CALL = 2, WORK_OF_THROW = 10, WORK_OF_EXHAUSTION = 2000, PROBES_OF_WORK = 30, WORK_OF_STATE = 20;
-  private static final int MOST_SHOWN = 64, CALLS_OF_FUEL = 64, ITERATIONS_OF_WORK = 2;
+  private static final int MOST_SHOWN = 64, CALLS_OF_FUEL = 64, ITERATIONS_OF_WORK = 2, PROBES_OF_LONG_CALL = 2000;
 
   final List<Value> outcomes = new ArrayList<>();
   long fuel = Trial.FUEL;
@@ -41,6 +41,8 @@ final class Run {
   int index;
   /** A loop or a long argument may have built more than state() reads. */
   boolean isLong;
+  /** One call has taken enough steps to build a structure on which a recursion fills the stack. */
+  boolean hasLongCall;
   final Version version;
   /** The objects that the calls have returned, by the number of the call and in their order. */
   final Map<Integer, Object> results = new HashMap<>();
@@ -93,6 +95,7 @@ final class Run {
       if (impossible instanceof LinkageError e) unlinked = e;
     }
     if (Probes.isExhausted()) outcome = ENDLESS;
+    hasLongCall |= Probes.spent >= PROBES_OF_LONG_CALL;
     // No test can expect an exception of a loop. A single call after a shorter one shows it.
     if (Probes.hasExited || call.isLoop() && outcome.kind == THROWN) outcome = VOID;
     Version.work += WORK_OF_CALL + Math.min(Probes.spent, Trial.FUEL * (1 + call.times / CALLS_OF_FUEL)) / PROBES_OF_WORK;
