@@ -74,10 +74,10 @@ INSTANTIATE_TEST_SUITE_P(
         "plain_layouts", "plain_loops", "plain_models", "plain_neighbours", "plain_projects",
         "plain_scans", "plain_versions", "mended_arrays", "mended_checkers", "mended_constants",
         "mended_entries", "mended_enums", "mended_layouts", "mended_loops", "mended_projects",
-        "mended_refusals", "mended_fields", "mended_writers", "last_checkers", "last_constants",
-        "last_fields", "last_layouts", "last_loops", "last_overflows", "last_projects",
-        "usual_checkers", "usual_constants", "usual_fields", "usual_layouts", "usual_loops",
-        "usual_overflows", "usual_projects"),
+        "mended_refusals", "mended_fields", "mended_writers", "mended_selected", "last_checkers",
+        "last_constants", "last_fields", "last_layouts", "last_loops", "last_overflows",
+        "last_projects", "usual_checkers", "usual_constants", "usual_fields", "usual_layouts",
+        "usual_loops", "usual_overflows", "usual_projects"),
     [](const auto& kind) { return kind.param; });
 
 }  // namespace

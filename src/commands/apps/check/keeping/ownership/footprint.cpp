@@ -92,8 +92,12 @@ class Footprint::Reader final : ValueFlow {
 
 Footprint::Footprint(const programs::Target& target, const syntax::Roles& of_target,
                      ClassId checked, std::vector<syntax::MethodId> methods,
-                     const std::set<FieldOf>& held)
-    : program(target.program), roles(of_target), of(checked), invariants(std::move(methods)) {
+                     const std::set<FieldOf>& held, bool is_selection)
+    : program(target.program),
+      roles(of_target),
+      of(checked),
+      invariants(std::move(methods)),
+      is_selection_(is_selection) {
   Reads reads = Reader(target, *this).reads();
   for (const FieldOf& f : held) add_held(f, reads);
   for (const auto& [site, f] : reads)
@@ -279,9 +283,8 @@ bool Footprint::has_any(ClassId c, const std::set<ClassId>& declaring) const {
 }
 
 bool Footprint::is_confined(const FieldOf& f) const {
-  return !exposed &&
-         (is_of_library(f) || (open_.contains(f.first) && roles.unchecked.contains(f.first) &&
-                               !is_subclass(program, of, f.first)));
+  return !exposed && (is_of_library(f) || (!is_selection_ && open_.contains(f.first) &&
+                                           !is_subclass(program, of, f.first)));
 }
 
 bool Footprint::is_container(ClassId c) const {
@@ -317,7 +320,7 @@ bool may_make(const syntax::Program& program, syntax::MethodId method, ClassId o
 }
 
 std::vector<Footprint> footprints_of(const programs::Target& target, const syntax::Roles& roles,
-                                     const std::set<FieldOf>& held) {
+                                     const std::set<FieldOf>& held, bool is_selection) {
   const syntax::Program& program = target.program;
   std::map<ClassId, std::vector<syntax::MethodId>> by_class;
   for (const syntax::MethodId m : syntax::invariant_methods(program)) {
@@ -329,7 +332,7 @@ std::vector<Footprint> footprints_of(const programs::Target& target, const synta
   std::vector<Footprint> all;
   all.reserve(by_class.size());
   for (auto& [of, invariants] : by_class)
-    all.emplace_back(target, roles, of, std::move(invariants), held);
+    all.emplace_back(target, roles, of, std::move(invariants), held, is_selection);
   return all;
 }
 

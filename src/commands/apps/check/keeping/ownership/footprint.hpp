@@ -17,7 +17,8 @@ class Footprint {
   /// The target and the roles must outlive it. The invariants count as reading each field of `held` in their nodes, or its cells if
   /// it holds an array.
   Footprint(const programs::Target& target, const syntax::Roles& of_target, syntax::ClassId checked,
-            std::vector<syntax::MethodId> methods, const std::set<syntax::FieldOf>& held);
+            std::vector<syntax::MethodId> methods, const std::set<syntax::FieldOf>& held,
+            bool is_selection);
 
   /// An object of which the entry asserts them: an operand, or the outer object that these fields lead to from it.
   struct Operand {
@@ -38,7 +39,8 @@ class Footprint {
   }
   /// An invariant reads the field, and somebody can write it.
   [[nodiscard]] bool is_changing(const syntax::FieldOf& f) const { return changing_.contains(f); }
-  /// No part that has the field ever leaves, so a caller's object that has it is nobody's part.
+  /// No part that has the field ever leaves, so a caller's object that has it is nobody's part. A selection leaves out the methods
+  /// that take such objects of the user's classes, so there it holds only of arrays and of the JDK's objects.
   [[nodiscard]] bool is_confined(const syntax::FieldOf& f) const;
   /// An implied invariant asserts that this field of the sentinel keeps its value.
   [[nodiscard]] bool is_asserted_of_sentinel(const syntax::FieldOf& f) const {
@@ -94,6 +96,7 @@ class Footprint {
   std::set<syntax::FieldOf> changing_, of_sentinel_, of_one_static_;
   std::set<syntax::ClassId> unfixed_, open_;  // the user's classes that declare such a field
   bool is_widened_ = false;
+  bool is_selection_;
 };
 
 /// The method, or an initializer or method that it runs, may make an object of the class.
@@ -101,6 +104,6 @@ bool may_make(const syntax::Program& program, syntax::MethodId method, syntax::C
 
 /// Returns one for each class that an invariant of --keeps is about.
 std::vector<Footprint> footprints_of(const programs::Target& target, const syntax::Roles& roles,
-                                     const std::set<syntax::FieldOf>& held = {});
+                                     const std::set<syntax::FieldOf>& held, bool is_selection);
 
 }  // namespace heapsum::check

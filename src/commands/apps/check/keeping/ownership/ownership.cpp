@@ -230,7 +230,7 @@ Ownership::Ownership(const task::Task& task, bool is_selection,
     : task_(task),
       is_selection_(is_selection),
       roles_(with_writers(source_->roles(), held)),
-      footprints_(footprints_of(task_.target, roles_, held)) {}
+      footprints_(footprints_of(task_.target, roles_, held, is_selection)) {}
 
 bool Ownership::is_widened() const {
   return std::ranges::any_of(footprints_, &Footprint::is_widened);
