@@ -148,7 +148,7 @@ TEST_F(LikelyMistakes, DiffOfTwoProgramsNamesEquiv) {
 TEST_F(LikelyMistakes, AnImageFormatNamesTheOptionThatDrawsThePicture) {
   for (const auto& [command, hint] :
        {std::pair("run --format svg", "--format dot | dot -Tsvg > FILE.svg"),
-        {"enumerate --format=png", "--format dot | dot -Tpng > FILE.png"},
+        {"enumerate --assume-method get --format=png", "--format dot | dot -Tpng > FILE.png"},
         {"check --format svg", "--dot DIR writes each counterexample for Graphviz"},
         {"compare --format svg", "--plot FILE.svg"},
         {"diff --format svg", "hint: heapsum diff --help"},
