@@ -29,6 +29,8 @@ struct TargetList {
   std::shared_ptr<JavaSubject> java{};         // of the first class; null: Javalite
   std::chrono::steady_clock::duration took{};  // to compile and list them
   std::vector<std::string> helpers{};  // Javalite: "C.m" that only an invariant of --keeps calls
+  /// Javalite with --entry: lists all methods of a class of the same program.
+  std::function<Result<TargetList, std::string>(const std::string&)> whole_class{};
 
   /// Returns the lowering of one method, for a supply. The list must outlive it.
   [[nodiscard]] TargetSupply::Lowering lowering_of(std::size_t at) const {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The methods of a Javalite class as targets.
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <utility>
@@ -143,7 +144,12 @@ Result<TargetList, std::string> javalite_targets(const Result<Source, std::strin
   if (!read) return Failure{read.error()};
   if (!wanted.entry.empty()) {
     if (!wanted.is_ours) print_warnings(read.value().program);
-    return list_of_entry(std::move(read).value());
+    TargetList list = list_of_entry(std::move(read).value());
+    Wanted without_entry = wanted;
+    without_entry.entry.clear();
+    without_entry.is_ours = true;
+    list.whole_class = std::bind_front(javalite_targets, source, std::move(without_entry));
+    return list;
   }
   const syntax::Program& all = read.value().program;
   const auto of = std::ranges::find_if(all.classes, [&](const syntax::Class& c) {

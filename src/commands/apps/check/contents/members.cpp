@@ -49,24 +49,6 @@ bool is_type_of_setting(const classfile::FieldType& type) {
                                   std::ranges::contains(kClasses, type.class_name));
 }
 
-/// The first instructions are enough unless the user's own code is deferred.
-SharedTarget lowered_member(const programs::Project& project, const programs::Entry& entry,
-                            const Budget& budget, MemberCode code) {
-  const auto is_users = [&](const std::string& method) {
-    return project.has(method.substr(0, method.find('.')));
-  };
-  // Unlike the method that --entry names, a member need not have an object with an invariant.
-  const auto lowered = [&](const lower::Demand& demand) {
-    return project.subject(entry.owner)->target(entry.method, syntax::Unfit::nothing, demand);
-  };
-  auto made = lowered({budget, lower::Extent{}});
-  if (made && (code == MemberCode::all ||
-               std::ranges::any_of(deferred_in(made.value()) | std::views::values, is_users)))
-    made = lowered({budget});
-  if (!made || budget.is_expired()) return nullptr;
-  return std::make_shared<const programs::Target>(std::move(made).value());
-}
-
 /// Returns those of the class, and those that it inherits from the user's classes. Without another constructor, callers get their
 /// objects from the private ones.
 std::map<std::string, const classfile::Method*> callable_methods(const programs::Project& project,
@@ -190,6 +172,24 @@ std::vector<ClassMember> members_of_javalite(const programs::TargetList& list,
 }
 
 }  // namespace
+
+/// The first instructions are enough unless the user's own code is deferred.
+SharedTarget lowered_member(const programs::Project& project, const programs::Entry& entry,
+                            const Budget& budget, MemberCode code) {
+  const auto is_users = [&](const std::string& method) {
+    return project.has(method.substr(0, method.find('.')));
+  };
+  // Unlike the method that --entry names, a member need not have an object with an invariant.
+  const auto lowered = [&](const lower::Demand& demand) {
+    return project.subject(entry.owner)->target(entry.method, syntax::Unfit::nothing, demand);
+  };
+  auto made = lowered({budget, lower::Extent{}});
+  if (made && (code == MemberCode::all ||
+               std::ranges::any_of(deferred_in(made.value()) | std::views::values, is_users)))
+    made = lowered({budget});
+  if (!made || budget.is_expired()) return nullptr;
+  return std::make_shared<const programs::Target>(std::move(made).value());
+}
 
 bool has_container_roles(const std::vector<ClassMember>& members) {
   return std::ranges::any_of(members, [](const ClassMember& member) {

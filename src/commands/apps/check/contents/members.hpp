@@ -32,6 +32,11 @@ struct ClassMember {
   bool is_excluded = false;  // by --exclude
 };
 
+/// Returns null if the method cannot be lowered in time.
+std::shared_ptr<const programs::Target> lowered_member(const programs::Project& project,
+                                                       const programs::Entry& entry,
+                                                       const Budget& budget, MemberCode code);
+
 /// A class is no container unless some method takes or gives an element.
 bool has_container_roles(const std::vector<ClassMember>& members);
 

@@ -14,7 +14,7 @@ OwnershipVerdict ownership_of_entries(programs::Target target, const EntryStorag
                                       const task::Settings& settings, task::Deadline end) {
   const std::set<syntax::FieldOf> held = changing_entries_in(target, storage);
   const task::Task task{target, settings, {}, end};
-  const Ownership of_entries(task, false, held);
+  const Ownership of_entries(task, {}, held);
   const auto doubt = of_entries.is_widened() ? of_entries.doubt({}) : std::nullopt;
   if (!doubt) return {};
   OwnershipVerdict verdict = of_entries.on_paths(*doubt, settings.limits, {});

@@ -215,7 +215,7 @@ CheckedMethod Attempts::once(std::size_t at, const programs::Target& target, tas
 void Attempts::add_ownership(std::size_t at, const task::Task& task, CheckedMethod& checked) {
   if (task.program().keeping.invariants.empty() || checked.is_replaced() || !checked.table.search())
     return;
-  const Ownership ownership(task, settings_.is_selection);
+  const Ownership ownership(task, unselected_.beside(task.target));
   const auto doubt = ownership.doubt(
       checked.table.open().is_proved && checked.shown ? checked.shown->by_size : SizeFacts{});
   if (!doubt) return;

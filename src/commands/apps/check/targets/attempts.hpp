@@ -15,6 +15,7 @@
 #include "bounds/proof_work.hpp"
 #include "interim.hpp"
 #include "keeping/ownership/ownership.hpp"
+#include "keeping/ownership/unselected.hpp"
 #include "supply.hpp"
 
 namespace heapsum::check {
@@ -67,6 +68,7 @@ class Attempts {
   task::Deadline end_;
   Java java_;
   Interim interim_{targets_.list(), settings_};
+  UnselectedMethods unselected_{targets_.list(), settings_, end_};
   std::mutex mutex_;                     // for what follows
   std::string other_class_path_;         // of the last source with contracts in a project
   std::shared_ptr<jvm::Machine> other_;  // and its JVM

@@ -28,7 +28,7 @@ namespace heapsum::cli {
 
 namespace {
 
-/// The methods of a class that is named, or of a Java class; else the entry.
+/// The methods that `check` would start in. A Javalite program with no class or entry named has only its own entry.
 Result<programs::TargetList, std::string> targets_of(const options::View& options) {
   const double seconds = options.how.how.budget.timeout_seconds;
   if (programs::is_project(options.what))
@@ -36,7 +36,8 @@ Result<programs::TargetList, std::string> targets_of(const options::View& option
         "{}: error: view shows the paths of one file or class\n"
         "  hint: heapsum check --report html=FILE writes a page of a project's verdicts\n",
         options.what.program)};
-  const bool is_one = !programs::is_java(options.what.program) && options.of_class.empty();
+  const bool is_one = !programs::is_java(options.what.program) && options.of_class.empty() &&
+                      options.what.entry.empty();
   if (!is_one) return programs::list_targets(options.what, options.of_class, seconds);
   auto target = programs::read(options.what, seconds);
   if (!target) return Failure{target.error()};

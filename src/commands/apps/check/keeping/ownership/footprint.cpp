@@ -92,12 +92,12 @@ class Footprint::Reader final : ValueFlow {
 
 Footprint::Footprint(const programs::Target& target, const syntax::Roles& of_target,
                      ClassId checked, std::vector<syntax::MethodId> methods,
-                     const std::set<FieldOf>& held, bool is_selection)
+                     const std::set<FieldOf>& held, OthersKeepRule others_keep_rule)
     : program(target.program),
       roles(of_target),
       of(checked),
       invariants(std::move(methods)),
-      is_selection_(is_selection) {
+      others_keep_rule_(std::move(others_keep_rule)) {
   Reads reads = Reader(target, *this).reads();
   for (const FieldOf& f : held) add_held(f, reads);
   for (const auto& [site, f] : reads)
@@ -283,8 +283,9 @@ bool Footprint::has_any(ClassId c, const std::set<ClassId>& declaring) const {
 }
 
 bool Footprint::is_confined(const FieldOf& f) const {
-  return !exposed && (is_of_library(f) || (!is_selection_ && open_.contains(f.first) &&
-                                           !is_subclass(program, of, f.first)));
+  return !exposed &&
+         (is_of_library(f) || (open_.contains(f.first) && !is_subclass(program, of, f.first))) &&
+         (!others_keep_rule_ || others_keep_rule_(of));
 }
 
 bool Footprint::is_container(ClassId c) const {
@@ -320,7 +321,8 @@ bool may_make(const syntax::Program& program, syntax::MethodId method, ClassId o
 }
 
 std::vector<Footprint> footprints_of(const programs::Target& target, const syntax::Roles& roles,
-                                     const std::set<FieldOf>& held, bool is_selection) {
+                                     const std::set<FieldOf>& held,
+                                     const OthersKeepRule& others_keep_rule) {
   const syntax::Program& program = target.program;
   std::map<ClassId, std::vector<syntax::MethodId>> by_class;
   for (const syntax::MethodId m : syntax::invariant_methods(program)) {
@@ -332,7 +334,7 @@ std::vector<Footprint> footprints_of(const programs::Target& target, const synta
   std::vector<Footprint> all;
   all.reserve(by_class.size());
   for (auto& [of, invariants] : by_class)
-    all.emplace_back(target, roles, of, std::move(invariants), held, is_selection);
+    all.emplace_back(target, roles, of, std::move(invariants), held, others_keep_rule);
   return all;
 }
 

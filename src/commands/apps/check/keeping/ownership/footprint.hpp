@@ -6,11 +6,16 @@
 // object of the class. An object of the JDK owns all that it refers to, except for its elements.
 #pragma once
 
+#include <functional>
 #include <optional>
 
 #include "value_flow.hpp"
 
 namespace heapsum::check {
+
+/// Says whether all methods that a selection leaves out keep the rule of ownership for the objects of a class. It is empty if there
+/// is no selection.
+using OthersKeepRule = std::function<bool(syntax::ClassId)>;
 
 class Footprint {
  public:
@@ -18,7 +23,7 @@ class Footprint {
   /// it holds an array.
   Footprint(const programs::Target& target, const syntax::Roles& of_target, syntax::ClassId checked,
             std::vector<syntax::MethodId> methods, const std::set<syntax::FieldOf>& held,
-            bool is_selection);
+            OthersKeepRule others_keep_rule);
 
   /// An object of which the entry asserts them: an operand, or the outer object that these fields lead to from it.
   struct Operand {
@@ -39,8 +44,7 @@ class Footprint {
   }
   /// An invariant reads the field, and somebody can write it.
   [[nodiscard]] bool is_changing(const syntax::FieldOf& f) const { return changing_.contains(f); }
-  /// No part that has the field ever leaves, so a caller's object that has it is nobody's part. A selection leaves out the methods
-  /// that take such objects of the user's classes, so there it holds only of arrays and of the JDK's objects.
+  /// No part that has the field ever leaves, so a caller's object that has it is nobody's part. This rests on all methods of the class.
   [[nodiscard]] bool is_confined(const syntax::FieldOf& f) const;
   /// An implied invariant asserts that this field of the sentinel keeps its value.
   [[nodiscard]] bool is_asserted_of_sentinel(const syntax::FieldOf& f) const {
@@ -96,7 +100,7 @@ class Footprint {
   std::set<syntax::FieldOf> changing_, of_sentinel_, of_one_static_;
   std::set<syntax::ClassId> unfixed_, open_;  // the user's classes that declare such a field
   bool is_widened_ = false;
-  bool is_selection_;
+  OthersKeepRule others_keep_rule_;
 };
 
 /// The method, or an initializer or method that it runs, may make an object of the class.
@@ -104,6 +108,7 @@ bool may_make(const syntax::Program& program, syntax::MethodId method, syntax::C
 
 /// Returns one for each class that an invariant of --keeps is about.
 std::vector<Footprint> footprints_of(const programs::Target& target, const syntax::Roles& roles,
-                                     const std::set<syntax::FieldOf>& held, bool is_selection);
+                                     const std::set<syntax::FieldOf>& held,
+                                     const OthersKeepRule& others_keep_rule);
 
 }  // namespace heapsum::check

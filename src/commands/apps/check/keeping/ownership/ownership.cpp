@@ -225,12 +225,12 @@ syntax::Roles with_writers(syntax::Roles roles, const std::set<syntax::FieldOf>&
 
 }  // namespace
 
-Ownership::Ownership(const task::Task& task, bool is_selection,
+Ownership::Ownership(const task::Task& task, const OthersKeepRule& others_keep_rule,
                      const std::set<syntax::FieldOf>& held)
     : task_(task),
-      is_selection_(is_selection),
+      is_selection_(others_keep_rule != nullptr),
       roles_(with_writers(source_->roles(), held)),
-      footprints_(footprints_of(task_.target, roles_, held, is_selection)) {}
+      footprints_(footprints_of(task_.target, roles_, held, others_keep_rule)) {}
 
 bool Ownership::is_widened() const {
   return std::ranges::any_of(footprints_, &Footprint::is_widened);

@@ -32,7 +32,7 @@ class Ownership {
   /// Requires: the program has invariants of --keeps. The task must outlive it.
   /// A selection leaves out the methods that might hand a stale part to a further object, so no write to one passes there.
   /// `held` has the fields in which methods overwrite the entries of a container, which it then owns too.
-  explicit Ownership(const task::Task& task, bool is_selection = false,
+  explicit Ownership(const task::Task& task, const OthersKeepRule& others_keep_rule = {},
                      const std::set<syntax::FieldOf>& held = {});
 
   /// The rule says more with `held` than without.
