@@ -21,23 +21,6 @@ namespace heapsum::programs {
 
 namespace {
 
-/// The program has only the methods that its code may call.
-bool calls_method_of(const syntax::Program& program, const syntax::Class& of,
-                     std::string_view name) {
-  return std::ranges::any_of(program.methods, [&](const syntax::Method& lowered) {
-    return lower::may_be_lowered_as(name, lowered.name) &&
-           std::ranges::contains(of.is_a, lowered.owner);
-  });
-}
-
-bool overrides_method_of(const syntax::Program& program, const syntax::Class& of,
-                         const classfile::ClassFile& subtype) {
-  return std::ranges::any_of(subtype.methods, [&](const classfile::Method& m) {
-    return m.code && !m.flags.is_static() && !m.flags.is_private() && m.name != "<init>" &&
-           calls_method_of(program, of, m.name);
-  });
-}
-
 /// What the program asks about the class of an object that may be an input of one type.
 struct TypeTests {
   bool asks_for_class = false;
@@ -56,21 +39,63 @@ struct TypeTests {
   }
 };
 
-/// Finds those tests in the code of a target.
-class TypeTestFinder {
- public:
-  TypeTestFinder(const Target& target, const syntax::Class& input)
-      : program_(target.program), names_(*java_of(target)), input_(input) {}
+}  // namespace
 
-  TypeTests all() && {
-    for (const syntax::Method& m : program_.methods)
-      if (m.kind != syntax::Method::Kind::abstract)
-        for (const syntax::ExprId e : syntax::subexpressions(program_, m.body))
-          see(program_[e].node, is_of_jdk(m));
-    return std::move(found_);
+/// What the code of a target does with objects. It is read once for all classes of the input.
+class LeftOutSubtypes::Uses {
+ public:
+  explicit Uses(const Target& target) : program_(target.program), names_(*java_of(target)) {
+    for (const syntax::Method& m : program_.methods) {
+      methods_.emplace(m.owner, m.name);
+      if (m.kind == syntax::Method::Kind::abstract) continue;
+      const bool is_in_jdk = is_of_jdk(m);
+      for (const syntax::ExprId e : syntax::subexpressions(program_, m.body))
+        see(program_[e].node, is_in_jdk);
+    }
+  }
+
+  /// The JDK's code tests many objects, so only its tests of that very type count.
+  [[nodiscard]] TypeTests tests_of(const syntax::Class& input) const {
+    const auto may_be_input = [&](const Operand& o) {
+      return o.is_in_jdk ? &program_[o.type] == &input : std::ranges::contains(input.is_a, o.type);
+    };
+    TypeTests found{std::ranges::any_of(asked_for_class_, may_be_input)};
+    const auto add = [&](syntax::ClassId type) {
+      if (const auto name = names_.classes.find(program_[type].name);
+          name != names_.classes.end() && !std::ranges::contains(input.is_a, type))
+        found.types.emplace(type, name->second);
+    };
+    for (const auto& [operand, type] : tested_)
+      if (may_be_input(operand)) add(type);
+    std::ranges::for_each(caught_, add);
+    return found;
+  }
+
+  /// The program has only the methods that its code may call.
+  [[nodiscard]] bool calls_method_of(const syntax::Class& of, std::string_view name) const {
+    return std::ranges::any_of(of.is_a, [&](syntax::ClassId owner) {
+      const auto [first, last] = methods_.equal_range(owner);
+      return std::ranges::any_of(first, last, [&](const auto& lowered) {
+        return lower::may_be_lowered_as(name, lowered.second);
+      });
+    });
+  }
+
+  [[nodiscard]] bool calls_override(const syntax::Class& of,
+                                    const classfile::ClassFile& subtype) const {
+    return std::ranges::any_of(subtype.methods, [&](const classfile::Method& m) {
+      return m.code && !m.flags.is_static() && !m.flags.is_private() && m.name != "<init>" &&
+             calls_method_of(of, m.name);
+    });
   }
 
  private:
+  struct Operand {
+    syntax::ClassId type;
+    bool is_in_jdk;
+    auto operator<=>(const Operand&) const = default;
+  };
+
   [[nodiscard]] bool is_of_jdk(const syntax::Method& m) const {
     const auto owner = names_.classes.find(program_[m.owner].name);
     return owner == names_.classes.end() || classfile::is_of_the_runtime(owner->second);
@@ -84,39 +109,33 @@ class TypeTestFinder {
            is_of_jdk(called);
   }
 
-  void add(syntax::ClassId type) {
-    if (const auto name = names_.classes.find(program_[type].name);
-        name != names_.classes.end() && !std::ranges::contains(input_.is_a, type))
-      found_.types.emplace(type, name->second);
-  }
-
-  /// The JDK's code tests many objects, so only its tests of that very type count.
   void see(const syntax::Node& node, bool is_in_jdk) {
-    const auto may_be_input = [&](syntax::ExprId e) {
-      const syntax::Type type = program_[e].type;
-      return type.kind == syntax::Type::Kind::object &&
-             (is_in_jdk ? &program_[type.of] == &input_
-                        : std::ranges::contains(input_.is_a, type.of));
+    const auto add_test = [&](syntax::ExprId e, syntax::ClassId of) {
+      if (const syntax::Type type = program_[e].type; type.kind == syntax::Type::Kind::object)
+        tested_.emplace(Operand{type.of, is_in_jdk}, of);
     };
-    if (const auto* cast = std::get_if<syntax::Cast>(&node); cast && may_be_input(cast->object))
-      add(cast->of);
-    if (const auto* is = std::get_if<syntax::InstanceOf>(&node); is && may_be_input(is->object))
-      add(is->of);
+    const auto add_question = [&](syntax::ExprId e) {
+      if (const syntax::Type type = program_[e].type; type.kind == syntax::Type::Kind::object)
+        asked_for_class_.insert({type.of, is_in_jdk});
+    };
+    if (const auto* cast = std::get_if<syntax::Cast>(&node)) add_test(cast->object, cast->of);
+    if (const auto* is = std::get_if<syntax::InstanceOf>(&node)) add_test(is->object, is->of);
     if (const auto* guarded = std::get_if<syntax::Try>(&node); guarded && !is_in_jdk)
-      for (const syntax::Catch& handler : guarded->handlers) add(handler.of);
+      for (const syntax::Catch& handler : guarded->handlers) caught_.insert(handler.of);
     if (const auto* call = std::get_if<syntax::Invoke>(&node);
-        call && asks_for_class(program_[call->target]))
-      found_.asks_for_class |= std::ranges::any_of(call->arguments, may_be_input) ||
-                               (!call->of_class && may_be_input(call->object));
+        call && asks_for_class(program_[call->target])) {
+      std::ranges::for_each(call->arguments, add_question);
+      if (!call->of_class) add_question(call->object);
+    }
   }
 
   const syntax::Program& program_;
   const lower::JavaNames& names_;
-  const syntax::Class& input_;
-  TypeTests found_;
+  std::multimap<syntax::ClassId, std::string_view> methods_;  // by their owner
+  std::set<std::pair<Operand, syntax::ClassId>> tested_;
+  std::set<Operand> asked_for_class_;
+  std::set<syntax::ClassId> caught_;
 };
-
-}  // namespace
 
 LeftOutSubtypes::LeftOutSubtypes(classfile::ClassPath& classes,
                                  const std::vector<std::string>& names)
@@ -151,7 +170,8 @@ void LeftOutSubtypes::add_lambdas_of(const classfile::ClassFile& c) {
 }
 
 /// A subtype may inherit the method from a class that is unrelated to the input.
-bool LeftOutSubtypes::has_other_method(const Target& target, const syntax::Class& input,
+bool LeftOutSubtypes::has_other_method(const Target& target, const Uses& uses,
+                                       const syntax::Class& input,
                                        const classfile::ClassFile& subtype) const {
   const auto& names = java_of(target)->classes;
   const auto is_above_input = [&](std::string_view other) {
@@ -162,15 +182,15 @@ bool LeftOutSubtypes::has_other_method(const Target& target, const syntax::Class
   };
   for (const classfile::ClassFile* c = &subtype;
        c != nullptr && c->super_name && !is_above_input(c->name); c = superclasses_.at(c))
-    if (overrides_method_of(target.program, input, *c)) return true;
+    if (uses.calls_override(input, *c)) return true;
   return false;
 }
 
 std::set<std::string> LeftOutSubtypes::differing_from(
-    const Target& target, const syntax::Class& input, const std::string& name,
+    const Target& target, const Uses& uses, const syntax::Class& input, const std::string& name,
     const std::set<std::string_view>& known) const {
   classfile::Hierarchy hierarchy(classes_, analysis::no_built_in);
-  const TypeTests tests = TypeTestFinder(target, input).all();
+  const TypeTests tests = uses.tests_of(input);
   std::vector<std::string_view> pending{name};
   // Of all classes below a type of the JDK, only those below a tested type of the project count.
   for (const std::string& type : tests.types | std::views::values)
@@ -182,14 +202,14 @@ std::set<std::string> LeftOutSubtypes::differing_from(
     const auto [first, last] = lambdas_.equal_range(pending.back());
     pending.pop_back();
     for (const Lambda& lambda : std::ranges::subrange(first, last) | std::views::values)
-      if (!known.contains(lambda.in) && calls_method_of(target.program, input, lambda.method))
+      if (!known.contains(lambda.in) && uses.calls_method_of(input, lambda.method))
         all.insert("of a lambda in " + classfile::java_name(lambda.in));
     for (const auto* subtype : std::ranges::subrange(begin, end) | std::views::values) {
       if (!seen.insert(subtype->name).second) continue;
       pending.push_back(subtype->name);
       if (!known.contains(subtype->name) &&
           (tests.tell_apart(target.program, input, std::string(subtype->name), hierarchy) ||
-           has_other_method(target, input, *subtype)))
+           has_other_method(target, uses, input, *subtype)))
         all.insert(classfile::java_name(subtype->name));
     }
   }
@@ -201,6 +221,7 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
   const lower::JavaNames& names = *java_of(target);
   std::set<std::string_view> known(std::from_range, names.classes | std::views::values);
   known.insert_range(offered);
+  const Uses uses(target);
   std::vector<std::string> all;
   for (const syntax::Class* input : input_types(target.program, names)) {
     const auto name = names.classes.find(input->name);
@@ -208,7 +229,8 @@ std::vector<std::string> LeftOutSubtypes::doubts(const Target& target,
         !(classfile::is_of_the_runtime(name->second) || by_supertype_.contains(name->second) ||
           lambdas_.contains(name->second)))
       continue;
-    const std::set<std::string> overriding = differing_from(target, *input, name->second, known);
+    const std::set<std::string> overriding =
+        differing_from(target, uses, *input, name->second, known);
     if (overriding.empty()) continue;
     const std::string more =
         overriding.size() == 1 ? "" : fmt::format(" and {} more", overriding.size() - 1);

@@ -24,17 +24,19 @@ class LeftOutSubtypes {
                                                 const std::vector<std::string>& offered) const;
 
  private:
+  class Uses;
   struct Lambda {
     std::string_view in, method;
   };
 
   void add_lambdas_of(const classfile::ClassFile& c);
   /// Returns the subtypes of an input's class, other than the known ones, on which the target may behave in a new way.
-  [[nodiscard]] std::set<std::string> differing_from(const Target& target,
+  [[nodiscard]] std::set<std::string> differing_from(const Target& target, const Uses& uses,
                                                      const syntax::Class& input,
                                                      const std::string& name,
                                                      const std::set<std::string_view>& known) const;
-  [[nodiscard]] bool has_other_method(const Target& target, const syntax::Class& input,
+  [[nodiscard]] bool has_other_method(const Target& target, const Uses& uses,
+                                      const syntax::Class& input,
                                       const classfile::ClassFile& subtype) const;
 
   classfile::ClassPath& classes_;
