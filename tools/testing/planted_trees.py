@@ -135,7 +135,7 @@ def columns_of(mutant: Mutant, ruling: Ruling, run: subprocess.CompletedProcess[
     is_false_proof = ruling is Ruling.BREAKS_BEYOND and "proved for trees of every size" in run.stdout
     counts = [True, is_breaking, is_breaking and code == 10, is_breaking and code == 5,
               (is_breaking and code == 0) or is_false_proof,
-              ruling is Ruling.BREAKS_BEYOND, not is_breaking and code == 10, not is_in_order]
+              ruling is Ruling.BREAKS_BEYOND, ruling is Ruling.KEPT and code == 10, not is_in_order]
     return list(itertools.compress(COLUMNS, counts))
 
 
